@@ -9,7 +9,7 @@ namespace halab::running {
 
 namespace address_detail {
 
-/// The text as somebody may read it: nothing between the scheme and the host.
+/// Returns a possibly invalid URL without its user information and query, for error messages.
 std::string shown(std::string_view text)
 {
     const auto scheme = text.find("://");
@@ -58,7 +58,7 @@ Result<Address> readAddress(std::string_view text)
 
 std::string withoutPasswords(std::string text)
 {
-    // In JSON an & of a password is \u0026, and any other backslash ends the URL.
+    // JSON escapes an "&" in a password as \u0026. Any other backslash ends the URL.
     const auto endOf = [&](std::size_t from) {
         auto end = std::min(text.find_first_of("/?# \t\r\n\"'<>\\", from), text.size());
         while (text.compare(end, 2, "\\u") == 0)

@@ -1,7 +1,7 @@
 #pragma once
 
-// Where a server of a running cluster answers, as its user names it: "https://example.org/prometheus",
-// "http://127.0.0.1:19093" of a forwarded port.
+// Parses and formats the base URL of a running server as the user gives it: "https://example.org/prometheus", or
+// "http://127.0.0.1:19093" for a forwarded port.
 
 #include "base/result.h"
 #include "base/url.h"
@@ -12,26 +12,27 @@
 namespace halab::running {
 
 struct Address {
-    Url url; ///< with the user's password, if it has one; without a slash at its end, a query and a fragment
+    Url url; ///< May include a password. Has no trailing slash, query or fragment.
 
-    /// To be shown and compared: "http://prometheus-1:9090", without user and password.
+    /// Returns the URL without user and password, for display and comparison: "http://prometheus-1:9090".
     std::string text() const;
-    /// "prometheus-1"
     const std::string& host() const { return url.host; }
 
     bool operator==(const Address& other) const { return text() == other.text(); }
 };
 
-/// Whether a word of a command line is meant as an address, and not as a file.
+/// Returns whether a command-line argument starts with http:// or https://, and so names a server rather than a file.
 bool isAddress(std::string_view word);
 
-/// "prometheus-1:9090", "10.0.0.5:9093/alertmanager": an address that lacks its scheme, unless a file is called so.
+/// Returns whether the argument has a host and a port but no scheme: "prometheus-1:9090", "10.0.0.5:9093/alertmanager".
+/// It could still be a file name.
 bool lacksScheme(std::string_view word);
 
-/// Takes what people copy from a browser, too: "http://alertmanager-1:9093/#/alerts". Errors say nothing of a password.
+/// Parses a base URL. Also accepts URLs copied from a browser, such as "http://alertmanager-1:9093/#/alerts". Error
+/// messages omit the user information.
 Result<Address> readAddress(std::string_view text);
 
-/// A text without the passwords of the URLs in it: "http://admin:***@example.org".
+/// Returns `text` with the password of each URL masked: "http://admin:***@example.org".
 std::string withoutPasswords(std::string text);
 
 } // namespace halab::running

@@ -1,3 +1,5 @@
+// Extracts AlertmanagerFacts from an Alertmanager's API responses and metrics.
+
 #include "base/gotext.h"
 #include "deploy/yaml_values.h"
 #include "running/facts_reading.h"
@@ -6,6 +8,7 @@ namespace halab::running {
 
 namespace alertmanager_facts {
 
+/// Returns the strings of a JSON array or, if `member` is given, that member of each element.
 std::vector<std::string> textsIn(const json::Value& array, std::string_view member = {})
 {
     std::vector<std::string> out;
@@ -39,6 +42,7 @@ std::string matchersOf(const json::Value& silence)
     return "{" + out + "}";
 }
 
+/// Returns the matchers of a silence, or an empty vector if any of them is invalid.
 std::vector<model::Matcher> parsedMatchersOf(const json::Value& silence)
 {
     using Type = model::Matcher::Type;
@@ -119,8 +123,8 @@ std::optional<GossipFacts> gossipOf(const SeenServer& alertmanager)
         .updatesReceived = first->by("msg_type", messagesReceived)["update"],
         .pings = first->sum(pings),
         .uptime = asked - readTime(alertmanager.value("/api/v2/status")["uptime"]).value_or(Time{})};
-    // A probe that fails by TCP as well raises the health score: then the peer is gone, and UDP is not to blame.
-    // An update that has arrived meanwhile was on its way at the first look.
+    // A probe that also fails over TCP raises the health score: then the peer is down, and UDP is not the cause. An
+    // update that has arrived since the first request was merely in flight.
     const auto later = metricsOf(alertmanager, {memberCount, pings, healthScore, messagesReceived}, laterMetricsPath);
     if (later && later->sum(pings) == out.pings && later->sum(memberCount) == out.members &&
         later->sum(healthScore) == 0 && later->by("msg_type", messagesReceived)["update"] == out.updatesReceived)

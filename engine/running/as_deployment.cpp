@@ -27,8 +27,8 @@ deploy::File fileAt(const std::string& path, const std::string& text, const Plac
     return {.path = path, .document = deploy::makeDocument(text, place), .mount = place};
 }
 
-/// Its configuration lies where the paths in it start, since Prometheus shows them as they are seen from its own
-/// folder.
+/// Returns the path to assume for the configuration file. A relative path is moved into the working directory, because
+/// Prometheus reports the paths in the file relative to that directory.
 std::string configurationPath(const PrometheusFacts& facts)
 {
     const auto given = facts.flags.find("config.file");
@@ -36,8 +36,9 @@ std::string configurationPath(const PrometheusFacts& facts)
     return path.starts_with('/') ? path : joinPath(facts.folder, std::string(fileNameOf(path)));
 }
 
-/// Prometheus shows paths with the folder of its configuration, which may be another one on each machine. What its
-/// files of targets hold is compared by the targets themselves.
+/// Removes machine-specific paths from a job's settings, so that replicas can be compared. Prometheus prefixes paths
+/// with the directory of its configuration, which may differ between machines. Target files are compared through the
+/// targets themselves.
 void forgetOwnPaths(const PrometheusFacts& facts, deploy::ScrapeJob& job)
 {
     for (const std::string& file : job.targets.files)
@@ -85,23 +86,25 @@ void describe(const SeenServer& seen, const AlertmanagerFacts& facts, Server& se
     server.alertmanager = deploy::readAlertmanagerSetup(server.files.front().document, server.alertmanagerRelease());
 }
 
-/// Who answers at its own port stands on the machine that the address names. A forwarded port and a proxy say nothing.
+/// Returns the host of the address if the server was reached directly on its own port. Returns an empty string for a
+/// loopback address, a forwarded port or a proxy.
 std::string machineOf(const SeenServer& seen, const Server& server)
 {
     const bool isDirect = seen.address.url.port == deploy::lint::webPortOf(server) && seen.address.url.path.empty();
     return isDirect && !deploy::lint::isLoopback(seen.address.host()) ? seen.address.host() : std::string();
 }
 
-/// An Alertmanager does not say where it listens. Asked at an unusual port, it may have that one, or another one that
-/// somebody forwards.
+/// Marks an Alertmanager's listen address as unknown if it was reached on a non-default port. Alertmanager does not
+/// report that address, and the port may be its own or a forwarded one.
 void leavePortOpen(const SeenServer& seen, Server& server)
 {
     if (server.kind == Kind::Alertmanager && seen.address.url.portOrDefault() != deploy::lint::webPortOf(server))
         server.flags.push_back({.name = "web.listen-address", .value = {.value = {}, .place = {}, .known = false}});
 }
 
-/// Who is named together is one cluster, whatever its configurations say. Its members are counted by their peers.
-/// `mayHaveOthers`: one has lost peers or is a part of another program, or a Prometheus sends to several.
+/// Groups all Alertmanagers into one resource, regardless of their configurations. The replica count comes from their
+/// peer lists. `mayHaveOthers` is true if one has failed peers or is embedded in another program, or if a Prometheus
+/// sends to several.
 void joinAlertmanagers(const Observation& observation, bool mayHaveOthers, deploy::Deployment& deployment)
 {
     std::size_t count = deployment.ofKind(Kind::Alertmanager).size();
@@ -124,7 +127,8 @@ void joinAlertmanagers(const Observation& observation, bool mayHaveOthers, deplo
             .replicas = isCounted ? std::optional(static_cast<int>(count)) : std::nullopt});
 }
 
-/// Nobody says whether a Prometheus has another one beside it.
+/// Marks the replica count as unknown if only one Prometheus was observed, because no API reports whether it has a
+/// replica.
 void leaveUncounted(deploy::Deployment& deployment)
 {
     const auto isPrometheus = [](const Server& one) { return one.kind == Kind::Prometheus; };

@@ -1,7 +1,7 @@
 #pragma once
 
-// A running cluster as the deployment that the linter's rules and the builder of clusters take. A place in it is the
-// page on which the server shows the same: "http://prometheus-1:9090/config".
+// Converts an observation of a running cluster to the Deployment that the linter and the cluster builder take. Its
+// source locations are the servers' web pages that show the same data: "http://prometheus-1:9090/config".
 
 #include "deploy/deployment.h"
 #include "running/discovery.h"
@@ -10,12 +10,12 @@
 
 namespace halab::running {
 
-/// Its servers have the names of the observation's. What the APIs do not tell stays unknown: an Alertmanager's flags,
-/// where a server keeps its data, by which other names it is known. Who could not be asked is left out. All
-/// of that is among its gaps, and so are the servers that others name and that stayed `unasked`.
+/// Builds a deployment whose servers have the same names as in `observation`. What the APIs do not report stays
+/// unknown: an Alertmanager's flags, where a server stores its data, and its other host names. Unavailable servers are
+/// left out. All of this is recorded as gaps, as are the discovered servers in `unqueried`.
 deploy::Deployment asDeployment(const Observation& observation, const std::vector<Further>& unasked = {});
 
-/// One server of it with its gaps, with facts that somebody may have changed.
+/// Converts one observed server, including its gaps. The caller may have modified `facts`.
 deploy::Server serverOf(const SeenServer& seen, const Facts& facts);
 
 } // namespace halab::running

@@ -15,7 +15,7 @@ namespace halab::running {
 
 namespace asker_detail {
 
-/// "Sun, 06 Nov 1994 08:49:37 GMT"
+/// Parses a date such as "Sun, 06 Nov 1994 08:49:37 GMT". Returns std::nullopt for any other format.
 std::optional<Time> readDate(std::string_view text)
 {
     constexpr std::string_view months = "JanFebMarAprMayJunJulAugSepOctNovDec";
@@ -37,7 +37,7 @@ std::optional<Time> readDate(std::string_view text)
         std::chrono::seconds{parts[4]};
 }
 
-/// `Get "URL": connection refused` → "connection refused"; one line, without passwords.
+/// Reduces an error to one line without passwords: `Get "URL": connection refused` becomes "connection refused".
 std::string reasonOf(std::string message)
 {
     if (const auto url = message.find("\": "); message.starts_with("Get \"") && url != std::string::npos)
@@ -52,14 +52,14 @@ std::string sizeText(std::size_t bytes)
     return bytes % mebibyte == 0 ? std::to_string(bytes / mebibyte) + " MiB" : std::to_string(bytes) + " B";
 }
 
-/// A redirect would lead to an address that nobody has named.
+/// Disables redirects, which could lead to an address that the user has not allowed.
 outbound::ClientConfig withoutRedirects(outbound::ClientConfig client)
 {
     client.followRedirects = false;
     return client;
 }
 
-/// Where a redirect leads. It is not followed: nobody has named that address.
+/// Returns an error message that names the target of a redirect. Redirects are not followed.
 std::string redirectOf(const Url& asked, const http::Response& response)
 {
     const auto target = http::resolveReference(asked, response.headers.value("Location"));
@@ -142,7 +142,7 @@ void Asker::answered(Line& line, Time asked, Duration began, Result<http::Respon
     line.waiting.pop_front();
     line.isBusy = false;
     next(line);
-    done(std::move(answer)); // it may end this
+    done(std::move(answer)); // The callback may destroy this object.
 }
 
 } // namespace halab::running

@@ -1,8 +1,8 @@
 #pragma once
 
-// Asks the servers of a running cluster, and changes nothing there: whatever it sends is a GET request. It asks each
-// server one thing at a time and a few a second, bounded in time and size, follows no redirect, and asks no address
-// that it was not allowed to ask.
+// A read-only HTTP client for the servers of a running cluster. It sends only GET requests, one at a time per server
+// and a few per second, with limits on time and response size. It follows no redirects, and contacts only addresses
+// that were explicitly allowed.
 
 #include "base/result.h"
 #include "host/host.h"
@@ -18,18 +18,20 @@
 
 namespace halab::running {
 
-/// Without a file amtool and promtool go through the proxies of the environment.
+/// Returns the client settings without --http.config.file. They use the proxies of the environment, as amtool and
+/// promtool do.
 outbound::ClientConfig usualClient();
 
-/// Reads the file of `--http.config.file` as amtool and promtool do, with their errors. The files that it names lie
-/// beside it, or else in the folder above, where releases before promtool 3.13 and amtool 0.34 look.
+/// Loads the file of `--http.config.file` as amtool and promtool do, with the same errors. Relative paths in it are
+/// resolved against its directory, or else against the parent directory, which releases before promtool 3.13 and amtool
+/// 0.34 use.
 Result<outbound::ClientConfig> readClientFile(const Disk& disk, const std::string& path);
 
 struct AskerOptions {
-    outbound::ClientConfig client = usualClient(); ///< who we are to the servers, and the way to them
-    outbound::ProcessProxies proxies{}; ///< of the environment, see outbound::proxiesOf()
-    Duration timeout = std::chrono::seconds{10}; ///< for one answer
-    Duration pause = std::chrono::milliseconds{200}; ///< from one request to a server to the next
+    outbound::ClientConfig client = usualClient(); ///< Authentication, TLS and proxy settings.
+    outbound::ProcessProxies proxies{}; ///< The proxies from the environment; see outbound::readProxyEnvironment().
+    Duration timeout = std::chrono::seconds{10}; ///< Applies to each request.
+    Duration pause = std::chrono::milliseconds{200}; ///< Applies to each server separately.
     std::size_t answerBytesMax = 64 * 1024 * 1024;
 };
 
@@ -42,12 +44,13 @@ public:
     Asker(const Asker&) = delete;
     Asker& operator=(const Asker&) = delete;
 
-    /// The user has named this address, or said yes to it.
+    /// Permits requests to `address`. Call it only for addresses that the user has given or approved.
     void allow(const Address& address);
     bool isAllowed(const Address& address) const;
 
-    /// Asks for a path below an address: "/api/v2/status". `done` comes once, and not at all when the asker goes first.
-    /// For an address that is not allowed it comes at once, and nothing is sent.
+    /// Queues a GET request for `path` below `address`, such as "/api/v2/status". `done` is called once, unless the
+    /// client is destroyed first. If the address is not allowed, nothing is sent and `done` is called immediately with
+    /// an error.
     void get(const Address& address, const std::string& path, Callback done);
 
 private:
@@ -55,12 +58,13 @@ private:
         std::string path;
         Callback done;
     };
-    /// What is to be asked of one server.
+    /// The pending requests to one server.
     struct Line {
         Address address;
         std::deque<Question> waiting;
         bool isBusy = false;
-        Timer pause; ///< runs until the next question may be asked
+        Timer pause; ///< Runs until the next request may be sent.
+        /// The request in flight.
         Call call;
     };
 
@@ -71,7 +75,7 @@ private:
     AskerOptions m_options;
     http::Client m_http;
     outbound::Client m_client;
-    std::map<std::string, Line> m_lines; ///< by the address' text; who has one may be asked
+    std::map<std::string, Line> m_lines; ///< Has one entry per allowed address, keyed by ServerAddress::text().
 };
 
 } // namespace halab::running

@@ -13,28 +13,30 @@ namespace halab::running {
 
 namespace changes_detail {
 
-/// Before there was a second look at this server there is nothing to compare.
+/// Returns whether the server is up, and was already identified as the same kind in the previous poll.
 bool isComparable(const WatchedServer& before, const WatchedServer& now)
 {
     return now.isUp && before.kind != deploy::Kind::Other && before.kind == now.kind;
 }
 
-/// A Prometheus adds labels of its own to what it sends.
+/// Returns whether `superset` has all labels of `subset`. This matches alerts across servers, because Prometheus adds
+/// external labels when it sends them.
 bool isPartOf(const model::Labels& some, const model::Labels& all)
 {
     return std::ranges::all_of(some, [&all](const auto& label) { return all.get(label.first) == label.second; });
 }
 
-/// Of one server between two looks.
+/// The state of one server in two consecutive polls.
 struct Pair {
     const std::string& name;
     const WatchedServer& before;
     const WatchedServer& now;
 
-    /// What is read for the first time is new to whoever watches, and not to the server.
+    /// Returns whether an earlier poll has read `topic`. Data that is read for the first time is not a change.
     bool hadRead(Topic topic) const { return before.everRead.contains(topic); }
 };
 
+/// Holds the state of one changesBetween() call.
 class Writer {
 public:
     Writer(const Look& before, const Look& now, const Who& who)
@@ -62,7 +64,8 @@ public:
     }
 
 private:
-    /// A server says when it happened; where that is not between the two looks, it is as late as it was seen.
+    /// Returns `at`, a time reported by a server, if it lies between the two polls. Otherwise returns the time of the
+    /// current poll.
     Time dated(Time at) const { return at > m_before.at && at <= m_now.at ? at : m_now.at; }
 
     Event& add(const Pair& one, std::string_view kind, std::string_view source, Time at, Fields fields)
@@ -142,12 +145,13 @@ private:
             const bool hasFired = alert.isFiring || firedAt(alert);
             auto& event = add(
                 one, hasFired ? kind::alertResolved : kind::alertDropped, source, zeroTime, about(alert, fingerprint));
-            if (!hasFired) // it may have, for a moment that nobody saw
+            if (!hasFired) // It may have fired briefly between two polls.
                 event.fields.emplace_back(explain::concludedField, "all");
         }
     }
 
-    /// A Prometheus tells since when an alert is active. When it fired is what it told the Alertmanagers.
+    /// Returns when the alert started firing according to an Alertmanager, or std::nullopt if none has it. Prometheus
+    /// only reports when an alert became active.
     std::optional<Time> firedAt(const HeldAlert& alert) const
     {
         for (const auto& one : m_pairs)
@@ -161,7 +165,8 @@ private:
         return std::nullopt;
     }
 
-    /// What arrives is told by the Alertmanager that has it.
+    /// Adds events for the alerts that a Prometheus failed to send or dropped. Successful posts are derived from the
+    /// receiving Alertmanager.
     void addLostPosts(const Pair& one)
     {
         const bool isRestarted = one.hadRead(Topic::Start) && one.now.startedAt > one.before.startedAt;
@@ -169,7 +174,7 @@ private:
             return std::int64_t(std::max(isRestarted ? now : now - before, 0.0));
         };
         const Sent &before = one.before.prometheus.sent, &now = one.now.prometheus.sent;
-        std::int64_t most = 0, taken = 0; // of those for one Alertmanager; by all of them together
+        std::int64_t most = 0, taken = 0; // The maximum and the sum over all Alertmanagers.
         for (const auto& [url, posts] : now.alerts) {
             const auto known = before.alerts.find(url);
             const auto last = known == before.alerts.end() ? Count() : known->second;
@@ -179,12 +184,14 @@ private:
             if (failed == 0)
                 continue;
             const auto name = m_who.at(url);
-            const auto alerts = std::max(since(last.all, posts.all), failed); // some releases count requests that fail
+            // Some releases count failed requests, not alerts.
+            const auto alerts = std::max(since(last.all, posts.all), failed);
             const Fields fields{{"to", name.empty() ? url : name}, {"alerts", alerts}, {"firing", alerts}};
             const auto sent = add(one, kind::alertPost, "/metrics", zeroTime, fields).id;
             add(one, kind::alertPostFailed, "/metrics", zeroTime, fields).cause = sent;
         }
-        // With a queue for each, one Alertmanager may be a request behind the other: they count only if none took any.
+        // With separate queues, one Alertmanager may lag a request behind another, so alerts count as lost only if none
+        // accepted any.
         const auto lostForAll = taken == 0 ? most : 0;
         if (const auto lost = now.isCountedForEach ? lostForAll : since(before.dropped, now.dropped); lost > 0)
             add(one, kind::alertLost, "/metrics", zeroTime, {{"alerts", lost}});
@@ -204,14 +211,14 @@ private:
         for (const auto& [fingerprint, alert] : one.now.alerts)
             if (!one.before.alerts.contains(fingerprint))
                 addArrival(one, fingerprint, alert, true);
-        const bool isRestarted = one.now.startedAt != one.before.startedAt; // and has forgotten its alerts
+        const bool isRestarted = one.now.startedAt != one.before.startedAt; // A restart clears the alerts.
         for (const auto& [fingerprint, alert] : one.before.alerts)
             if (!isRestarted && !one.now.alerts.contains(fingerprint))
                 addArrival(one, fingerprint, alert, false);
     }
 
-    /// Whether this Prometheus sends to an Alertmanager, and has or had an alert that became this one: its own labels
-    /// are a part of it.
+    /// Returns whether `sender` is a Prometheus that sends to the Alertmanager `to`, and has or had a firing alert
+    /// whose labels are a subset of those of `alert`.
     bool isSender(const Pair& sender, const std::string& to, const HeldAlert& alert) const
     {
         if (sender.now.kind != deploy::Kind::Prometheus ||
@@ -224,7 +231,8 @@ private:
         return std::ranges::any_of(sender.now.alerts, isIt) || std::ranges::any_of(sender.before.alerts, isIt);
     }
 
-    /// Nobody says who has sent an alert; that it is there, or there no more, is seen.
+    /// Adds the events for an alert that appeared on or disappeared from an Alertmanager. The sender is inferred,
+    /// because the API does not report it.
     void addArrival(const Pair& one, const std::string& fingerprint, const HeldAlert& alert, bool isFiring)
     {
         constexpr std::string_view source = "/api/v2/alerts";
@@ -272,7 +280,7 @@ private:
         constexpr std::string_view source = "/api/v2/status";
         const auto &before = one.before.alertmanager, &now = one.now.alertmanager;
         if (before.ownName != now.ownName)
-            return; // it was restarted, and finds its peers anew
+            return; // It has restarted, and is rejoining its peers.
         for (const auto& [name, address] : now.peers)
             if (!before.peers.contains(name))
                 add(one, kind::memberJoined, source, zeroTime, {{"member", m_who.peer(name)}, {"address", address}});

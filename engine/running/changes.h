@@ -1,8 +1,8 @@
 #pragma once
 
-// What happened between two looks at a running cluster, as events: an alert that fires now, a silence that is new, a
-// server that does not answer any more. Each says where it was seen (explain::sourceField), and what of it is only
-// concluded (explain::concludedField).
+// Derives events from the differences between two polls of a running cluster: an alert started firing, a silence was
+// created, a server stopped responding. Each event names where it was observed (explain::sourceField), and which part
+// of it is only inferred (explain::inferredField).
 
 #include "host/trace.h"
 #include "running/watched_server.h"
@@ -14,19 +14,20 @@
 
 namespace halab::running {
 
+/// The state of all watched servers after one poll.
 struct Look {
-    Time at = zeroTime; ///< when it began
-    std::map<std::string, WatchedServer> servers; ///< by name
+    Time at = zeroTime; ///< When the poll finished.
+    std::map<std::string, WatchedServer> servers; ///< Keyed by server name.
 };
 
-/// Numbers and causes of the events count within this list alone, from 1. A server that had not answered before brings
-/// none: all that it says is new to whoever watches, and not to the cluster.
+/// Returns the events between two polls. Event IDs and causes are local to the returned list, and start at 1. The state
+/// of a server that responds for the first time yields no events, because it is new only to the observer.
 std::vector<Event> changesBetween(const Look& before, const Look& now, const Who& who);
 
-/// Whom the picture shows for what a Prometheus scrapes: a server that is watched, or the job.
+/// Returns the node that represents a scrape target in the topology view: a watched server, or else the target's job.
 std::string targetName(const Who& who, const std::string& url, const ScrapeTarget& target);
 
-/// The kind of a server in the lab's words: "prometheus".
+/// Returns "prometheus" or "alertmanager", or an empty string for any other kind.
 std::string kindWord(deploy::Kind kind);
 
 } // namespace halab::running

@@ -14,7 +14,7 @@ namespace check_detail {
 
 using deploy::lint::Finding;
 
-/// A file would have a line, and an edit that repairs it.
+/// Removes line numbers and automatic repairs, which only apply to files, and redacts URL passwords.
 void forgetLines(std::vector<Finding>& findings)
 {
     for (Finding& finding : findings) {
@@ -25,7 +25,8 @@ void forgetLines(std::vector<Finding>& findings)
     }
 }
 
-/// The same said twice: of several lines of a page, or by a rule for files and one for running servers.
+/// Removes findings with the same rule and message. They come from several lines of one page, or from the file and live
+/// variants of a rule.
 void dropRepeated(std::vector<Finding>& findings)
 {
     std::vector<Finding> out;

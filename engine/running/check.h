@@ -1,6 +1,6 @@
 #pragma once
 
-// What is wrong with a running cluster: the rules of the linter, and those that only a running cluster can break.
+// Checks a running cluster with the linter's rules, and with the live rules that need runtime state.
 
 #include "check/finding.h"
 #include "deploy/sources/source.h"
@@ -12,14 +12,14 @@
 
 namespace halab::running {
 
-/// Puts the rules for running clusters into the linter's list. Once, before somebody asks for it.
+/// Registers the live rules with the linter. Call it once, before the linter's rule list is used.
 void addLiveRules();
 
-/// The observation as the linter sees it, with its gaps.
+/// Converts an observation to the linter's input, including its gaps.
 deploy::Reading readingOf(const Observation& observation, const std::vector<Further>& unasked = {});
 
-/// Findings name pages of the servers, without a line: those pages show a configuration otherwise than its file. They
-/// hold no secret that a server has told, and errors come first.
+/// Runs all rules and returns the findings, errors first and with URL passwords redacted. Their locations are server
+/// pages without a line number, because the pages format a configuration differently from its file.
 std::vector<deploy::lint::Finding> check(const Observation& observation, const deploy::Reading& reading);
 
 } // namespace halab::running

@@ -1,4 +1,4 @@
-// The file of --http.config.file. Source: prometheus/common, config/http_config.go (LoadHTTPConfigFile).
+// Loads the file of --http.config.file. Source: prometheus/common, config/http_config.go (LoadHTTPConfigFile).
 
 #include "base/file_path.h"
 #include "base/text.h"
@@ -12,7 +12,8 @@ namespace client_file {
 
 using prometheus::Key;
 
-/// Files lie beside the file itself. Before common 0.69 the originals looked in the folder above.
+/// Resolves the paths in an HTTP client configuration against the directory of its file. Falls back to the parent
+/// directory, which prometheus/common used before 0.69.
 class Paths final : public prometheus::Keys {
 public:
     Paths(const Disk& disk, const std::string& file)

@@ -12,6 +12,7 @@ namespace discovery_detail {
 
 using deploy::Kind;
 
+/// Collects discovered servers, skipping addresses that are already observed or collected.
 class Found {
 public:
     explicit Found(const Observation& observation)
@@ -37,7 +38,7 @@ std::string memberName(const SeenServer& server)
     return server.kind == Kind::Alertmanager ? server.value("/api/v2/status")["cluster"]["name"].text() : std::string();
 }
 
-/// What the asked Alertmanagers call themselves in their cluster.
+/// Returns the names that the queried Alertmanagers have in their gossip cluster.
 std::set<std::string> memberNames(const Observation& observation)
 {
     std::set<std::string> out;
@@ -47,7 +48,8 @@ std::set<std::string> memberNames(const Observation& observation)
     return out;
 }
 
-/// Whether the asked Alertmanagers name no peer that was not asked, and may be all that a Prometheus tells.
+/// Returns whether every listed peer was queried, and the queried servers can account for all `activeCount`
+/// Alertmanagers of a Prometheus.
 bool wereAllAsked(const Observation& observation, const std::set<std::string>& known, std::size_t told)
 {
     const auto isPeerKnown = [&](const SeenServer& server) {
@@ -92,7 +94,7 @@ Result<Address> alertmanagerAddress(const std::string& url)
 
 Observation withoutDoubles(Observation observation)
 {
-    std::vector<SeenServer> kept; // those that the user has named come first
+    std::vector<SeenServer> kept; // Servers given by the user come first.
     for (SeenServer& server : observation.servers) {
         const auto first = std::ranges::find_if(kept, [&](const auto& one) { return areOneServer(one, server); });
         if (first != kept.end() && server.namedBy.empty())

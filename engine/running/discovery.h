@@ -1,7 +1,7 @@
 #pragma once
 
-// Which further servers those of an observation name: a Prometheus its Alertmanagers, an Alertmanager its peers. Nobody
-// is asked for that; who wants them asked adds them to the Observer.
+// Finds additional servers that the observed ones refer to: the Alertmanagers of a Prometheus, and the peers of an
+// Alertmanager. It sends no requests. To query them, add them to the ClusterObserver.
 
 #include "running/observation.h"
 
@@ -10,30 +10,33 @@
 
 namespace halab::running {
 
+/// A server that an observed server refers to, and that has not been queried.
 struct Further {
     Address address{};
     deploy::Kind kind = deploy::Kind::Other;
-    std::string namedBy{}; ///< the name of the first server that names it
-    /// An Alertmanager tells where its peers gossip, and not where they answer: this is the port, the scheme and the
-    /// path of the Alertmanager that names it.
+    std::string namedBy{}; ///< The name of the first server that refers to it.
+    /// True if scheme, port and path were copied from the Alertmanager that lists it as a peer. Alertmanager reports
+    /// only the gossip addresses of its peers.
     bool isGuessed = false;
 };
 
-/// Those that were not asked yet, in the order in which they are named. An Alertmanager that a Prometheus tells may be
-/// one that was asked by another name or a forwarded port: it is left out when all members of the cluster were asked.
+/// Returns the servers that have not been queried yet, in order of discovery. The Alertmanagers of a Prometheus are
+/// skipped if all cluster members were queried, because these may have been reached under another name or a forwarded
+/// port.
 std::vector<Further> furtherServers(const Observation& observation);
 
-/// Gossip addresses of peers that were not asked: the port of their web pages may be any.
+/// Returns the gossip addresses of the peers that were not queried. Their web ports are unknown.
 std::vector<std::string> unknownPeers(const Observation& observation);
 
-/// The names of servers that gave no answer and may be Alertmanagers: each may be one of those peers.
+/// Returns the names of the servers that are down or deny access, and that may be Alertmanagers. Each could be one of
+/// unqueriedPeerAddresses().
 std::vector<std::string> silentAlertmanagers(const Observation& observation);
 
-/// Two addresses may lead to one server. The first one stays, and has the other one as `alsoAt` if the user has named
-/// it. A server whose address was a guess, and that does not answer, goes as well.
+/// Merges entries whose addresses lead to the same process. The first one stays, and lists the other address in
+/// `aliasAddresses` if the user gave it. Also removes unavailable servers whose address was guessed.
 Observation withoutDoubles(Observation observation);
 
-/// The address to which a Prometheus sends alerts, without the path of the API. Nothing for a text that is no address.
+/// Parses the URL to which a Prometheus posts alerts, and strips the API path. Returns an error if the URL is invalid.
 Result<Address> alertmanagerAddress(const std::string& url);
 
 } // namespace halab::running

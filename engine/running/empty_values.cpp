@@ -1,5 +1,5 @@
-// Before 3.14, /api/v1/status/config leaves an empty `replacement` or `separator` out, and always shows the defaults
-// (prometheus#18653). Read as a file, it would mean "$1" and ";" there.
+// Restores empty relabelling values. Before 3.14, /api/v1/status/config omits an empty `replacement` or `separator`,
+// and always shows the defaults (prometheus#18653). Loaded as a file, the missing keys would mean "$1" and ";".
 
 #include "base/edit/line.h"
 #include "base/yaml.h"
@@ -9,7 +9,8 @@ namespace halab::running {
 
 namespace empty_values {
 
-/// Adds to the line of its `action`, so that all lines keep their numbers meanwhile.
+/// Adds the omitted empty values to one relabel rule. They are appended to the `action` element of `lines`, so that all
+/// line numbers stay valid.
 void complete(const yaml::Node& rule, std::vector<std::string>& lines)
 {
     const yaml::Node* action = rule.find("action");

@@ -9,7 +9,8 @@ namespace halab::running {
 
 namespace facts_detail {
 
-/// The second that a server names began before it answered, and ended after it was asked.
+/// Estimates the server's clock offset from its Date headers. The second in such a header began before the response
+/// arrived, and ended after the request was sent. Returns std::nullopt if there is no consistent estimate.
 std::optional<ClockRange> clockOf(const SeenServer& server)
 {
     std::optional<ClockRange> out;
@@ -23,7 +24,7 @@ std::optional<ClockRange> clockOf(const SeenServer& server)
         out->least = std::max(out->least, range.least);
         out->most = std::min(out->most, range.most);
     }
-    // A clock that was set meanwhile has no range.
+    // The ranges do not overlap if a clock was set between two requests.
     return out && out->least <= out->most ? out : std::nullopt;
 }
 

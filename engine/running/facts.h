@@ -1,6 +1,7 @@
 #pragma once
 
-// What a server's answers say, as values. What it did not say is missing or empty, and never guessed.
+// Typed data extracted from a server's API responses and metrics. Whatever the server did not report is missing or
+// empty, and is never guessed.
 
 #include "base/time.h"
 #include "model/labels.h"
@@ -16,138 +17,158 @@
 
 namespace halab::running {
 
-/// Of notifications or requests, since the server started.
+/// How often an operation, such as a request, was attempted and how often it failed since the server started.
 struct Count {
     double all = 0, failed = 0;
 };
 
-/// What an Alertmanager has counted for one kind of integration since it started.
+/// An Alertmanager's notification counters for one integration type, since it started.
 struct Notifications {
-    /// Before the first attempt. Also counts the resolved ones that `send_resolved: false` keeps back.
+    /// Notifications counted before their first attempt. Includes resolved ones that `send_resolved: false` suppresses.
     double begun = 0;
-    double failed = 0; ///< after the last attempt
-    std::optional<Count> attempts{}; ///< none = it does not count them
+    double failed = 0; ///< Notifications that were given up after the last attempt.
+    std::optional<Count> attempts{}; ///< Requests including retries. std::nullopt if the server has no such metrics.
 
-    /// That a receiver has accepted; none = not known.
+    /// Returns the number of notifications that a receiver accepted, or std::nullopt if it is unknown.
     std::optional<double> delivered() const;
 };
 
-/// What a Prometheus has counted of its alerts since it started.
+/// A Prometheus' counters of the alerts that it has sent since it started.
 struct Sent {
-    std::map<std::string, Count> alerts{}; ///< by URL. Until 3.1 `failed` counts requests
-    std::map<std::string, Count> requests{}; ///< by URL; both numbers count the same thing
-    double dropped = 0; ///< no Alertmanager took them; since 3.10 as far as the counters prove it
-    bool isCountedForEach = false; ///< since 3.10: each Alertmanager has its own queue, and its own drops
+    /// Alerts sent, keyed by Alertmanager URL. Before 3.1, `failed` counts requests instead of alerts.
+    std::map<std::string, Count> alerts{};
+    /// Keyed by Alertmanager URL. Both counts have the same unit: requests before 3.1, alerts since.
+    std::map<std::string, Count> requests{};
+    double dropped = 0; ///< Alerts that no Alertmanager accepted. Since 3.10 this is a lower bound.
+    bool isCountedForEach = false; ///< True since 3.10, in which each Alertmanager has its own queue and drop counter.
 };
 
-/// How far a server's clock is ahead of this machine's: not less than `least` and not more than `most`.
+/// Bounds on how far a server's clock is ahead of the local clock.
 struct ClockRange {
     Duration least{}, most{};
 };
 
+/// An alert as the API of a Prometheus or an Alertmanager reports it.
 struct AlertFact {
     model::Labels labels{};
     std::map<std::string, std::string> annotations{};
-    std::string state{}; ///< of a Prometheus: firing, pending; of an Alertmanager: active, suppressed, unprocessed
-    Time startsAt{}, endsAt{}, updatedAt{}; ///< a Prometheus tells only the first
-    std::string expression{}; ///< of its rule, as a Prometheus tells it
-    std::string generator{}; ///< the page of the Prometheus that sent it last, as an Alertmanager tells it
+    std::string state{}; ///< Prometheus: "firing" or "pending". Alertmanager: "active", "suppressed" or "unprocessed".
+    Time startsAt{}, endsAt{}, updatedAt{}; ///< Prometheus reports only `startsAt`.
+    std::string expression{}; ///< The PromQL expression of the alert's rule. Only set by Prometheus.
+    std::string generator{}; ///< Links to the Prometheus that last sent the alert. Only set by Alertmanager.
     std::vector<std::string> silencedBy{}, inhibitedBy{}, receivers{};
 };
 
+/// A silence as Alertmanager's API reports it.
 struct SilenceFact {
-    std::string id{}, state{}; ///< active, pending or expired
-    std::string matchers{}; ///< {alertname="Down"}
+    std::string id{}, state{}; ///< The state is "active", "pending" or "expired".
+    std::string matchers{}; ///< Formatted, for example {alertname="Down"}.
     std::string comment{}, createdBy{};
     Time startsAt{}, endsAt{}, updatedAt{};
-    std::vector<model::Matcher> parsed{}; ///< empty where one of them is not understood
+    std::vector<model::Matcher> parsed{}; ///< Empty if any matcher is invalid.
 };
 
+/// A cluster member as an Alertmanager lists it.
 struct PeerFact {
-    std::string name{}, address{}; ///< "01J…", "10.0.0.5:9094"
+    std::string name{}, address{}; ///< The gossip name and address, such as "01J…" and "10.0.0.5:9094".
 };
 
-/// An Alertmanager's counters of its cluster.
+/// An Alertmanager's gossip metrics.
 struct GossipFacts {
-    double members = 0, failedPeers = 0; ///< the second: peers that it was given or has had, and does not see
-    double updatesSent = 0, updatesReceived = 0; ///< by UDP, but for the few large ones that are received by TCP
-    double pings = 0; ///< that were answered by UDP
+    /// The numbers of current members, and of configured or former peers that are unreachable.
+    double members = 0, failedPeers = 0;
+    /// Update messages. They use UDP, except for the few large ones that are received over TCP.
+    double updatesSent = 0, updatesReceived = 0;
+    double pings = 0; ///< The number of pings that were answered over UDP.
     Duration uptime{};
-    /// For so long HA Lab saw no ping answered by UDP, while all peers passed the probe by TCP that follows.
+    /// How long HA Lab saw no ping answered over UDP, while all peers passed the fallback probe over TCP.
     Duration unanswered{};
 };
 
+/// One integration of a receiver in an Alertmanager's configuration.
 struct IntegrationFact {
-    std::string receiver{}, kind{}; ///< "team", "slack"
+    std::string receiver{}, kind{}; ///< The receiver name and the integration type, such as "team" and "slack".
     bool sendsResolved = true;
 };
 
+/// The configuration and state that an Alertmanager reports.
 struct AlertmanagerFacts {
-    std::string configuration{}; ///< alertmanager.yml as it is loaded, with <secret> for secrets
-    std::string peerName{}, clusterStatus{}; ///< "ready", "settling" or "disabled"
-    std::vector<PeerFact> peers{}; ///< itself among them
-    std::optional<std::map<std::string, AlertFact>>
-        alerts{}; ///< by fingerprint; none = it was not asked, or did not say
-    std::optional<std::map<std::string, SilenceFact>> silences{}; ///< by id
-    std::map<std::string, Notifications> notifications{}; ///< by integration: "slack"
+    std::string configuration{}; ///< The loaded alertmanager.yml, with <secret> in place of secrets.
+    std::string peerName{}, clusterStatus{}; ///< Its own gossip name, and "ready", "settling" or "disabled".
+    std::vector<PeerFact> peers{}; ///< Includes this Alertmanager.
+    /// Keyed by fingerprint. std::nullopt if the alerts were not requested or could not be read.
+    std::optional<std::map<std::string, AlertFact>> alerts{};
+    /// Keyed by ID. std::nullopt if the silences were not read.
+    std::optional<std::map<std::string, SilenceFact>> silences{};
+    std::map<std::string, Notifications> notifications{}; ///< Keyed by integration type, such as "slack".
     std::optional<GossipFacts> gossip{};
-    std::optional<Count> saves{}; ///< of silences and the notification log; 0.25 does not count them
-    double logBytes = 0; ///< of its notification log when it last wrote it; 0 = not yet
+    /// Snapshot writes of the silences and the notification log. Release 0.25 does not count them.
+    std::optional<Count> saves{};
+    double logBytes = 0; ///< The size of the last notification log snapshot, or 0 if none was written yet.
 };
 
+/// A rule file rebuilt from /api/v1/rules.
 struct RuleFile {
-    std::string path{}; ///< as the configuration names it
-    std::string text{}; ///< its groups, written anew
+    std::string path{}; ///< The path as the configuration gives it.
+    std::string text{}; ///< The rule groups as YAML.
 };
 
+/// A scrape target as Prometheus' API reports it.
 struct TargetFact {
-    std::string address{}; ///< "10.0.0.7:9100"
-    std::map<std::string, std::string> labels{}; ///< that its series get, without instance and job
-    std::string job{}, instance{}; ///< after relabelling
-    std::string url{}; ///< that is scraped
-    std::string health{}, error{}; ///< "up", "down", or "unknown" before the first scrape
+    std::string address{}; ///< The discovered `__address__`, such as "10.0.0.7:9100".
+    std::map<std::string, std::string> labels{}; ///< The target labels, without `instance` and `job`.
+    std::string job{}, instance{}; ///< The label values after relabelling.
+    std::string url{}; ///< The scrape URL.
+    /// The health is "up", "down", or "unknown" before the first scrape. The error is that of the last scrape.
+    std::string health{}, error{};
 };
 
-/// Attempts to notify that failed in the last 10 minutes, as a Prometheus has scraped them.
+/// An Alertmanager's failed notification attempts in the last 10 minutes, according to a Prometheus that scrapes it.
 struct RecentFailures {
     std::string instance{}, integration{};
     double count = 0;
 };
 
+/// The configuration and state that a Prometheus reports.
 struct PrometheusFacts {
-    std::string configuration{}; ///< prometheus.yml as it is loaded, with the empty values that it does not show
-    std::map<std::string, std::string> flags{}; ///< those that are not as the release has them by itself
-    std::string folder{}; ///< in which it was started
+    /// The loaded prometheus.yml, with the empty relabelling values restored that the API omits.
+    std::string configuration{};
+    std::map<std::string, std::string> flags{}; ///< The flags that differ from the defaults of the release.
+    std::string folder{};
     std::vector<RuleFile> rules{};
     bool areRulesKnown = false;
-    std::map<std::string, std::string> failingRules{}; ///< by name, with the error
+    std::map<std::string, std::string> failingRules{}; ///< Maps the name of each failing rule to its last error.
     std::vector<AlertFact> alerts{};
-    std::vector<std::string> alertmanagers{}; ///< whom it tells: "http://alertmanager-1:9093", as Address::text()
-    std::map<std::string, Count> requests{}; ///< to each of them
-    double dropped = 0; ///< see Sent
-    bool isCountedForEach = false; ///< see Sent
-    std::map<std::string, std::vector<TargetFact>> targets{}; ///< that it scrapes, by job
+    /// The active Alertmanagers in the form of ServerAddress::text(): "http://alertmanager-1:9093".
+    std::vector<std::string> alertmanagers{};
+    std::map<std::string, Count> requests{}; ///< Attempts to send alerts, keyed by Alertmanager address.
+    double dropped = 0; ///< Alerts that no Alertmanager accepted; see AlertSendCounters.
+    bool isCountedForEach = false; ///< See AlertSendCounters.
+    std::map<std::string, std::vector<TargetFact>> targets{}; ///< The active scrape targets, keyed by job.
     bool areAlertmanagersKnown = false, areTargetsKnown = false;
     std::vector<RecentFailures> recentFailures{};
 };
 
+/// Everything that was extracted from the responses of one server.
 struct Facts {
     std::optional<ClockRange> clock{};
-    std::optional<bool> isReloaded{}; ///< false: the last reload failed, and it runs on with what it had
+    std::optional<bool> isReloaded{}; ///< If false, the server still runs with its previous configuration.
     std::optional<Time> startedAt{};
     std::optional<PrometheusFacts> prometheus{};
     std::optional<AlertmanagerFacts> alertmanager{};
-    std::set<std::string> unread{}; ///< paths of pages; SeenServer::whyUnread() says why
+    /// The API paths that could not be read. ObservedServer::describeReadFailure() gives the reason.
+    std::set<std::string> unread{};
 };
 
-/// Reads all answers at once.
+/// Extracts the facts from all responses of `server`.
 Facts factsOf(const SeenServer& server);
 
-/// Parts of it, for who looks again and again. Nothing where the metrics were not read, or do not have them.
+/// Extracts only the alert send counters, for repeated polling. Returns std::nullopt if /metrics was not read.
 std::optional<Sent> sentOf(const SeenServer& prometheus);
+/// Extracts only the gossip metrics. Returns std::nullopt if /metrics was not read or does not have them.
 std::optional<GossipFacts> gossipOf(const SeenServer& alertmanager);
 
-/// Of an alertmanager.yml as it is loaded. The kinds are those of the metrics.
+/// Returns the integrations in a loaded alertmanager.yml. Their kinds match the `integration` label of the metrics.
 std::vector<IntegrationFact> integrationsOf(const std::string& configuration);
 
 } // namespace halab::running

@@ -13,11 +13,12 @@ namespace running_gaps {
 
 using deploy::Aspect, deploy::Gap;
 
+/// The gap to report if an endpoint cannot be read.
 struct Page {
     const char* path;
     Aspect aspect;
-    const char* key; ///< by which rules ask for it, see check/needs.cpp
-    const char* text; ///< %1 is the reason
+    const char* key; ///< The key by which rules look up the gap; see check/needs.cpp.
+    const char* text; ///< The message, in which %1 is the reason.
 };
 
 constexpr auto pages = std::to_array<Page>({
@@ -35,7 +36,7 @@ constexpr auto pages = std::to_array<Page>({
     {"/metrics", Aspect::State, "counters", Words::marked("The counters could not be read: %1.")},
 });
 
-/// Without a place, so that servers share it.
+/// Returns a gap without a location, so that the same gap of several servers can be merged.
 Gap unknown(Aspect aspect, std::string text)
 {
     return {.why = Gap::Why::Unknown, .aspect = aspect, .text = std::move(text)};

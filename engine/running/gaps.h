@@ -1,6 +1,6 @@
 #pragma once
 
-// What a look at a running cluster has not shown, as gaps of the deployment.
+// Lists what an observation of a running cluster could not determine, as gaps of the deployment.
 
 #include "deploy/gaps.h"
 #include "running/discovery.h"
@@ -10,10 +10,11 @@
 
 namespace halab::running {
 
-/// Of one that has answered: pages that could not be read, and what no server of its kind reports.
+/// Returns the gaps of a server that responded: endpoints that could not be read, and data that no server of its kind
+/// reports.
 std::vector<deploy::Gap> gapsOfServer(const SeenServer& seen, const Facts& facts);
 
-/// Servers that did not answer, or were not asked.
+/// Returns a gap for each server that was unavailable or was not queried.
 std::vector<deploy::Gap> gapsOfCluster(const Observation& observation, const std::vector<Further>& unasked);
 
 } // namespace halab::running

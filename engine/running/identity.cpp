@@ -8,6 +8,7 @@ namespace halab::running {
 
 namespace identity_detail {
 
+/// Returns the HTTP status of the response for `path`, or 0 if there is none.
 int statusOf(const SeenServer& server, const char* path)
 {
     const Answer* answer = server.answer(path);
@@ -44,7 +45,8 @@ Verdict ofAnswer(const Answer& answer)
                   "name it, too: http://HOST/PATH"));
 }
 
-/// A time in whole seconds is not exact enough to tell two processes apart.
+/// Returns whether two timestamps are equal and have a fractional second. Whole seconds are too coarse to identify a
+/// process.
 bool isSameMoment(const json::Value& a, const json::Value& b)
 {
     const auto time = readTime(a);
@@ -59,7 +61,7 @@ std::string otherProgramOf(const SeenServer& server)
     const auto build = server.value(buildPath);
     if (auto name = build["application"].text(); !name.empty())
         return name;
-    // It always names this version, and nothing else.
+    // VictoriaMetrics always reports this version, and no other field.
     if (build["version"].text() == "2.24.0" && build["goVersion"].isNull())
         return "VictoriaMetrics";
     const auto version = deploy::versionOfImage(":" + build["version"].text());
@@ -84,7 +86,7 @@ Verdict whyItIsNone(const SeenServer& server)
             .trouble = filled(Words::tr("%1 answers here, and no Prometheus. Name the Prometheus servers and "
                                         "Alertmanagers themselves"),
                 {server.program.empty() ? Words::tr("a program with the same API") : server.program})};
-    // Each of the two programs answers 404 to the page of the other one, so any other answer says more.
+    // Each program returns 404 for the other's endpoint, so any other status is more informative.
     const Answer &first = *server.answer(buildPath), &second = *server.answer(statusPath);
     return ofAnswer(second.status == 404 ? first : second);
 }

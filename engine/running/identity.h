@@ -1,6 +1,6 @@
 #pragma once
 
-// What answers at an address, by the first pages that it was asked for.
+// Identifies the program at an address from its responses to the first requests.
 
 #include "running/observation.h"
 
@@ -8,26 +8,30 @@
 
 namespace halab::running {
 
-inline constexpr char buildPath[] = "/api/v1/status/buildinfo"; ///< of a Prometheus, and of programs with its API
+/// Served by Prometheus and by programs that implement its API.
+inline constexpr char buildPath[] = "/api/v1/status/buildinfo";
 inline constexpr char runtimePath[] = "/api/v1/status/runtimeinfo";
-inline constexpr char statusPath[] = "/api/v2/status"; ///< of an Alertmanager
+inline constexpr char statusPath[] = "/api/v2/status";
 inline constexpr char healthPath[] = "/-/healthy";
 
-/// By `buildPath`: "VictoriaMetrics". Empty for a Prometheus, and for who has no such page.
+/// Returns the name of another program that implements Prometheus' API, such as "VictoriaMetrics", based on
+/// `buildInfoPath`. Returns an empty string for Prometheus itself, or if the endpoint is missing.
 std::string otherProgramOf(const SeenServer& server);
 
-/// By `buildPath` and `statusPath`. `healthPath` tells whether it is.
+/// Returns whether the responses for `buildInfoPath` and `alertmanagerStatusPath` look like those of a starting
+/// Prometheus. A request to `healthPath` confirms it.
 bool mayBeStarting(const SeenServer& server);
 
+/// Why an address could not be identified as a Prometheus or an Alertmanager.
 struct Verdict {
     Absence absence = Absence::Down;
-    std::string trouble{}; ///< and what may help
+    std::string trouble{}; ///< Describes the problem to the user, with advice if there is any.
 };
 
-/// Somebody has answered, and neither as a Prometheus nor as an Alertmanager.
+/// Diagnoses a server that responded, but neither as a Prometheus nor as an Alertmanager.
 Verdict whyItIsNone(const SeenServer& server);
 
-/// Whether two addresses lead to one process.
+/// Returns whether two observed addresses lead to the same process.
 bool areOneServer(const SeenServer& a, const SeenServer& b);
 
 } // namespace halab::running

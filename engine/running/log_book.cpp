@@ -13,7 +13,7 @@ namespace halab::running {
 
 namespace log_book_detail {
 
-/// Of a line, besides its message.
+/// The fields of a log line that are shown in addition to its message.
 constexpr std::array fieldsShown{"component", "receiver", "integration", "aggrGroup", "alerts", "attempts", "err"};
 
 std::string levelOf(const explain::LogLine& line)
@@ -112,12 +112,12 @@ std::vector<Event> LogBook::takeEvents()
     m_lines.clear();
     if (m_taken < m_last) {
         auto known = record();
-        explain::joinFacts(known); // a line leaves out what others say
+        explain::joinFacts(known); // Fills in what one line omits from the other lines.
         for (const auto& fact : known.facts) {
             if (fact.source.line <= m_taken)
                 continue;
             std::ranges::move(m_events.take(fact), std::back_inserter(out));
-            // What comes while the member's own flush waits for its turn decides it: no log says so.
+            // An nflog entry that arrives during the member's peer wait decides its flush. No log line reports this.
             if (fact.what == explain::What::EntryCame)
                 if (auto decided = m_events.conclude(fact.member, fact.target.group, fact.at))
                     out.push_back(std::move(*decided));

@@ -1,7 +1,7 @@
 #pragma once
 
-// The logs of Alertmanagers that run, as they grow: as events for the picture and the lanes, and as a record that
-// explains each notification (explain/story.h).
+// Parses the logs of running Alertmanagers incrementally. It produces events for the topology view and the timeline,
+// and a history from which each notification can be explained (explain/story.h).
 
 #include "explain/log_events.h"
 #include "explain/origin.h"
@@ -20,23 +20,26 @@ namespace halab::running {
 
 class LogBook {
 public:
-    /// The name of the Alertmanager that wrote a line, by what stands beside it and the name of its log.
+    /// Returns the name of the Alertmanager that wrote a line, given the line's origin metadata and the name of its
+    /// log.
     using Owner = std::function<std::string(const explain::Origin& origin, const std::string& log)>;
 
-    static constexpr std::size_t factsMax = 10'000; ///< the oldest go first
-    static constexpr std::size_t linesMax = 2'000; ///< of the log itself, between two takeEvents()
-    static constexpr std::size_t lineBytesMax = 256 * 1024; ///< what is longer is no line of an Alertmanager
+    static constexpr std::size_t factsMax = 10'000; ///< Beyond this limit, the oldest events are dropped.
+    /// Limit on the raw log lines that are buffered between two calls of takeEvents().
+    static constexpr std::size_t linesMax = 2'000;
+    /// A longer incomplete line is discarded, because it is not from an Alertmanager.
+    static constexpr std::size_t lineBytesMax = 256 * 1024;
 
     LogBook(Owner owner, explain::LogEvents::Others others);
 
-    /// More of a log, as it comes. A line may be cut between two pieces.
+    /// Appends a chunk of the log `logName`. A line may be split across chunks.
     void add(const std::string& log, std::string_view piece);
-    /// What is new since the last call, in order of time.
+    /// Returns the events since the last call, sorted by time.
     std::vector<Event> takeEvents();
 
-    /// All that is known, for explain::explain().
+    /// Returns all retained history, as input for explain::explain().
     explain::Record record() const;
-    /// Whether the log of this Alertmanager tells of each notification: it has the level debug.
+    /// Returns whether this Alertmanager logs at debug level, so that its log reports every notification.
     bool tellsAll(const std::string& member) const;
     bool isEmpty() const { return m_members.empty(); }
 
@@ -46,12 +49,14 @@ private:
 
     Owner m_owner;
     explain::LogEvents m_events;
-    std::map<std::string, std::string> m_rests; ///< the begin of a line, by log
-    std::map<std::string, std::string> m_headings; ///< of tail: whose lines follow in a log
+    std::map<std::string, std::string> m_rests; ///< The incomplete last line of each log, keyed by log name.
+    /// The last "==> file <==" header that `tail` printed in each log, keyed by log name.
+    std::map<std::string, std::string> m_headings;
     std::map<std::string, explain::Member> m_members;
-    std::deque<explain::Fact> m_facts; ///< in the order in which they came; source.line is their number
-    std::deque<Event> m_lines; ///< not taken yet
-    int m_last = 0, m_taken = 0; ///< numbers of facts
+    std::deque<explain::Fact> m_facts; ///< In order of arrival. `source.line` holds the sequence number.
+    std::deque<Event> m_lines; ///< Raw log lines that takeEvents() has not returned yet.
+    /// The sequence numbers of the newest history event, and of the newest one that takeEvents() has processed.
+    int m_last = 0, m_taken = 0;
 };
 
 } // namespace halab::running

@@ -1,6 +1,6 @@
 #pragma once
 
-// The metrics of one answer of /metrics that somebody asks for.
+// Parses selected metrics from one /metrics response, and looks them up by name.
 
 #include "model/labels.h"
 
@@ -20,14 +20,16 @@ public:
         double value = 0;
     };
 
-    /// A page that ends in an error has what stands before it.
+    /// Parses the metrics in `metricNames` from `body`. After a syntax error, the samples before it are retained.
     Metrics(std::string_view page, const std::set<std::string_view>& wanted);
 
+    /// Returns whether the response was parsed without an error.
     bool isWhole() const { return m_isWhole; }
     const std::vector<Sample>& all(const std::string& name) const;
-    std::optional<double> one(const std::string& name) const; ///< of a metric without labels
-    double sum(const std::string& name) const; ///< of all its series; 0 for none
-    /// By the value of a label; what several series have is added up.
+    /// Returns the value of a metric without labels, or std::nullopt if it is missing.
+    std::optional<double> one(const std::string& name) const;
+    double sum(const std::string& name) const; ///< Returns the sum of all series of the metric, or 0 if there are none.
+    /// Returns the sums of the metric `name`, grouped by the value of `label`.
     std::map<std::string, double> by(const std::string& label, const std::string& name) const;
 
 private:

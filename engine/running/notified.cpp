@@ -12,11 +12,13 @@ namespace halab::running {
 
 namespace notified_detail {
 
-constexpr int eventsMax = 20; ///< of one integration between two looks
-/// An Alertmanager waits so long for each one before it, unless its flag --cluster.peer-timeout says otherwise; and
-/// then its flush may have come later than that of its peer.
+/// Limit on the notifications, and on the failures, of one integration that are reported individually per poll.
+constexpr int eventsMax = 20;
+/// Added to the expected peer wait, because a member may flush later than its peer. The wait itself assumes the default
+/// --cluster.peer-timeout.
 constexpr Duration later = std::chrono::seconds{30};
 
+/// Returns the increase of a counter, which starts from 0 after a restart.
 int since(double before, double now, bool isRestarted)
 {
     constexpr double countMax = 1e9;
@@ -24,10 +26,11 @@ int since(double before, double now, bool isRestarted)
     return more > 0 ? int(std::min(more, countMax)) : 0;
 }
 
-/// Each attempt, or where these are not counted each notification that was given up.
+/// Returns the number of failed attempts or, if attempts are not counted, of failed notifications.
 double failuresOf(const Notifications& figures) { return figures.attempts ? figures.attempts->failed : figures.failed; }
 
-/// Whether a receiver may get a notification of this kind. Without a configuration each may.
+/// Returns whether `receiver` has an integration of type `kind` (any, if empty) that would send such a notification.
+/// Returns true if the configuration is unknown.
 bool mayGet(const WatchedAlertmanager& facts, const std::string& receiver, std::string_view kind, bool isResolved)
 {
     return facts.integrations.empty() || std::ranges::any_of(facts.integrations, [&](const IntegrationFact& one) {
@@ -35,7 +38,7 @@ bool mayGet(const WatchedAlertmanager& facts, const std::string& receiver, std::
     });
 }
 
-/// As an Alertmanager's log names it, but for its route.
+/// Returns the group key as Alertmanager logs it, but with "{}" in place of the unknown route.
 std::string keyOf(const std::string& labels) { return "{}:" + labels; }
 
 } // namespace notified_detail
@@ -51,7 +54,7 @@ void Notified::add(const std::string& name, std::string_view kind, Fields fields
     out.fields.emplace_back(explain::sourceField, "/metrics");
 }
 
-/// A group that is gone had its last alert resolved.
+/// Updates the member's groups from a poll. A group that has disappeared counts as resolved.
 void Notified::hold(Member& member, const WatchedAlertmanager& now)
 {
     for (auto& [group, alerts] : member.held)
@@ -66,7 +69,7 @@ void Notified::hold(Member& member, const WatchedAlertmanager& now)
     std::erase_if(member.held, [&](const auto& one) { return one.second.empty() && !member.told.contains(one.first); });
 }
 
-/// The groups that so many notifications were about; empty where that is not sure.
+/// Returns the groups that `sent` notifications were about, or an empty vector if that is ambiguous.
 std::vector<Notified::Group> Notified::candidates(
     const Member& member, const WatchedAlertmanager& now, const std::string& integration, int sent)
 {
@@ -80,7 +83,7 @@ std::vector<Notified::Group> Notified::candidates(
     }
     if (std::ssize(news) == sent)
         return news;
-    return news.empty() && sent == 1 && all.size() == 1 ? all : std::vector<Group>(); // a reminder
+    return news.empty() && sent == 1 && all.size() == 1 ? all : std::vector<Group>(); // A repeated notification.
 }
 
 void Notified::addAttempt(const std::string& name, const std::string& integration, const Group* group)
@@ -111,7 +114,7 @@ void Notified::addFailure(const std::string& name, const std::string& integratio
     add(name, kind::notificationFailed, fields);
 }
 
-/// The last event of that kind stands for those beyond the bound, too.
+/// Records on the last event of `kind` by how much `count` exceeds notificationsPerPollMax.
 void Notified::addRest(std::string_view kind, int count)
 {
     if (count > notified_detail::eventsMax)
@@ -140,7 +143,8 @@ void Notified::addSent(const std::string& name, const WatchedServer& before, con
     }
 }
 
-/// The peers that hold the same: each would notify as well, if it did not learn that this is done.
+/// Sets a deadline for each peer of `sender` that has the same alerts in `group`. Without deduplication, it would
+/// notify by then.
 void Notified::expectPeers(const std::string& sender, const Group& group, const Look& now)
 {
     const auto& alerts = m_members[sender].held[group];
@@ -187,7 +191,7 @@ std::vector<Event> Notified::take(
         hold(member, facts.alertmanager);
         const auto known = before.servers.find(name);
         if (known == before.servers.end() || !known->second.everRead.contains(Topic::Counters))
-            member.told = member.held; // of these somebody was notified before anybody watched
+            member.told = member.held; // Assume that these were notified before the watch began.
         else if (!isLogged(name))
             addSent(name, known->second, facts);
     }
@@ -197,7 +201,7 @@ std::vector<Event> Notified::take(
     for (auto& [name, member] : m_members)
         if (!isLogged(name) && now.servers.contains(name) && now.servers.at(name).knows(Topic::Counters))
             addKeptSilent(name);
-        else // nobody knows whether it has sent
+        else // The counters cannot show whether it has sent.
             member.turns.clear();
     return std::move(m_events);
 }

@@ -47,7 +47,8 @@ const SeenServer* Observation::server(std::string_view name) const
 void nameServers(std::vector<SeenServer>& servers)
 {
     using Form = std::function<std::string(const Address&)>;
-    // Behind forwarded ports all servers are called 127.0.0.1, also those that nobody has named yet.
+    // Loopback names always include the port, because all forwarded servers share 127.0.0.1, including those added
+    // later.
     const std::array<Form, 4> forms{
         [](const Address& one) { return deploy::lint::isLoopback(one.host()) ? one.url.authority() : one.host(); },
         [](const Address& one) { return one.url.authority(); },

@@ -1,7 +1,7 @@
 #pragma once
 
-// What one look at a running cluster found: the servers' own answers, and nothing that was concluded from them. What
-// they mean is in asDeployment() (as_deployment.h), whose servers have it as `observed`.
+// The raw result of polling a running cluster once: the servers' responses, without interpretation. extractFacts()
+// (facts.h) and asDeployment() (as_deployment.h) interpret them.
 
 #include "base/json.h"
 #include "base/time.h"
@@ -16,62 +16,68 @@
 
 namespace halab::running {
 
-/// To one GET request.
+/// The outcome of one GET request.
 struct Answer {
-    int status = 0; ///< 0 = none came
-    std::string body{}; ///< without the passwords of URLs
-    std::string trouble{}; ///< why none came, or only a part of it: "connection refused"
-    Time asked{}; ///< by this machine's clock
+    int status = 0; ///< The HTTP status, or 0 if no response arrived.
+    std::string body{}; ///< URL passwords in it are redacted.
+    std::string trouble{}; ///< Why the response is missing or unusable, such as "connection refused". Empty otherwise.
+    Time asked{}; ///< According to the local clock.
     Duration took{};
-    std::optional<Time> date{}; ///< of the server's clock when it answered, cut to whole seconds
-    bool isCutOff = false; ///< it is larger than the bound, which `trouble` gives
+    std::optional<Time> date{}; ///< The Date header: the server's time of the response, truncated to seconds.
+    bool isCutOff = false; ///< The response exceeded the size limit, which `error` states.
 
     bool isGood() const { return status == 200 && trouble.empty(); }
 };
 
-/// Why a server could not be asked.
+/// Why a server could not be queried.
 enum class Absence {
-    Down, ///< nobody answers, or a proxy says that it cannot reach the server
-    Starting, ///< a Prometheus whose API is not ready
-    Refuses, ///< it wants a password, or fewer requests: it may be well
-    Stranger, ///< what answers is no Prometheus and no Alertmanager
+    Down, ///< There is no response, or a server error such as that of a proxy that cannot reach the server.
+    Starting, ///< A Prometheus whose API is not ready.
+    Refuses, ///< The server requires credentials or is rate limiting. It may be healthy.
+    Stranger, ///< The response is from neither a Prometheus nor an Alertmanager.
 };
 
-/// Pages that not every server has to have.
-inline constexpr char laterMetricsPath[] = "/metrics?later"; ///< of an Alertmanager, while HA Lab waits for a ping
-/// sum by(instance,integration)(increase(alertmanager_notification_requests_failed_total[10m]))
+/// Requests an Alertmanager's metrics again while HA Lab waits for a UDP ping. The response is optional.
+inline constexpr char laterMetricsPath[] = "/metrics?later";
+/// An optional Prometheus query for recent notification failures:
+///   sum by(instance,integration)(increase(alertmanager_notification_requests_failed_total[10m]))
 inline constexpr char recentFailuresPath[] = "/api/v1/query?query=sum%20by%28instance%2Cintegration%29%28increase%28"
                                              "alertmanager_notification_requests_failed_total%5B10m%5D%29%29";
 
+/// The identity of one server and its responses in one poll.
 struct SeenServer {
-    std::string name{}; ///< as short as it can be and still be its own: "prometheus-1", "127.0.0.1:19093"
+    std::string name{}; ///< The shortest unique form of the address: "prometheus-1", "127.0.0.1:19093".
     Address address{};
-    deploy::Kind kind = deploy::Kind::Other; ///< Other = it was not found out
-    std::string release{}; ///< "2.53.3"
-    std::string namedBy{}; ///< which server named it; empty = the user did
-    bool isGuessed = false; ///< its port was a guess, see Further
-    std::string trouble{}; ///< why it could not be asked: "connection refused"; empty = it answers
-    std::map<std::string, Answer> answers{}; ///< by the path below its address: "/api/v2/status"
-    Absence absence = Absence::Down; ///< of one that has `trouble`
-    std::string program{}; ///< that has the API of its kind, and is another one: "Grafana Mimir"
-    std::vector<Address> alsoAt{}; ///< by which the user has named it a second time
+    deploy::Kind kind = deploy::Kind::Other; ///< `Other` if the server was not identified.
+    std::string release{}; ///< The reported version, such as "2.53.3".
+    std::string namedBy{}; ///< The name of the server that referred to it. Empty if the user gave the address.
+    bool isGuessed = false; ///< See DiscoveredServer::isAddressGuessed.
+    std::string trouble{}; ///< Why the server could not be queried, such as "connection refused". Empty on success.
+    std::map<std::string, Answer> answers{}; ///< Keyed by the path below `address`, such as "/api/v2/status".
+    Absence absence = Absence::Down; ///< Only meaningful if `error` is set.
+    std::string program{}; ///< Set if another program implements the API, such as "Grafana Mimir".
+    std::vector<Address> alsoAt{}; ///< Other addresses given by the user that lead to the same process.
 
+    /// Returns whether the server responded as a Prometheus or an Alertmanager.
     bool answered() const { return trouble.empty() && kind != deploy::Kind::Other; }
+    /// Returns the response for `path`, or nullptr if it was not requested.
     const Answer* answer(std::string_view path) const;
-    /// What a good answer holds; a null value for any other. Of Prometheus' API what stands below `data`.
+    /// Parses the response for `path`. For Prometheus' API, returns only its `data` member. Returns a null value if the
+    /// request failed or the JSON is invalid.
     json::Value value(std::string_view path) const;
-    /// Of a page that could not be read: "/api/v2/alerts answers with status 429".
+    /// Explains why `path` could not be read: "/api/v2/alerts answers with status 429".
     std::string whyUnread(std::string_view path) const;
 };
 
+/// The responses of all servers in one poll.
 struct Observation {
-    Time begun{}; ///< by this machine's clock
-    std::vector<SeenServer> servers{}; ///< in the order in which they were named
+    Time begun{}; ///< When the poll started, according to the local clock.
+    std::vector<SeenServer> servers{}; ///< In the order in which they were added.
 
     const SeenServer* server(std::string_view name) const;
 };
 
-/// Gives each server its name.
+/// Names each server by the shortest form of its address that is unique among `servers`.
 void nameServers(std::vector<SeenServer>& servers);
 
 } // namespace halab::running

@@ -13,7 +13,7 @@ namespace observer_detail {
 
 constexpr Duration betweenPings = std::chrono::milliseconds{500};
 
-/// For what people meet most when they first name a server.
+/// Appends advice to an "unknown authority" TLS error, which is the most common problem on first use.
 std::string withAdvice(std::string trouble)
 {
     if (trouble.find("unknown authority") != std::string::npos)
@@ -79,7 +79,7 @@ void Observer::look(Callback done, Paths paths)
     m_seen.begun = m_host.clock().now();
     m_done = std::move(done);
     m_paths = std::move(paths);
-    m_pending = m_seen.servers.size() + 1; // the last one is this call itself, so that nothing is done before it ends
+    m_pending = m_seen.servers.size() + 1; // The extra count keeps the poll from completing before this call returns.
     for (std::size_t i = 0; i < m_seen.servers.size(); ++i) {
         SeenServer& server = m_seen.servers[i];
         server.answers.clear();
@@ -100,7 +100,7 @@ void Observer::ask(std::size_t index, const std::string& path, std::function<voi
         const auto& kept = server.answers[path] = std::move(answer);
         const auto isAnswer = [](const auto& one) { return one.second.status != 0 || one.second.isCutOff; };
         if (std::ranges::any_of(server.answers, isAnswer))
-            return then(kept); // it may only be slow with this one
+            return then(kept); // The server is up, even if this request failed.
         giveUp(index, {.absence = Absence::Down, .trouble = observer_detail::withAdvice(kept.trouble)});
     };
     m_asker.get(m_seen.servers[index].address, path, use);
@@ -124,7 +124,7 @@ void Observer::identify(std::size_t index)
     });
 }
 
-/// Programs that only answer its queries do not say how they run.
+/// Checks for the runtime info endpoint, which programs that only implement Prometheus' query API lack.
 void Observer::identifyPrometheus(std::size_t index)
 {
     ask(index, runtimePath, [this, index](const Answer& answer) {
@@ -151,11 +151,11 @@ void Observer::identifyOther(std::size_t index)
     });
 }
 
-/// One after the other, without those that it was asked already.
+/// Requests the server's paths one after another, skipping those that this poll has already requested.
 void Observer::read(std::size_t index)
 {
     const SeenServer& server = m_seen.servers[index];
-    // Behind a proxy somebody answers in any case, so the first page has to show that it is still the server.
+    // A proxy responds even if the server is gone, so the first response must confirm the server's identity.
     if (server.answers.size() == 1 && server.value(server.answers.begin()->first).isNull())
         return identify(index);
     const auto paths = m_paths(server.kind);
@@ -167,7 +167,8 @@ void Observer::read(std::size_t index)
     ask(index, *next, [this, index](const Answer&) { read(index); });
 }
 
-/// Counters say what has ever happened. Whether UDP arrives now shows only when they rise.
+/// Rereads an Alertmanager's metrics until a UDP ping is answered or the wait times out. The counters are cumulative,
+/// so only an increase shows that UDP works now.
 void Observer::awaitPing(std::size_t index, int triesLeft)
 {
     const SeenServer& server = m_seen.servers[index];
@@ -186,7 +187,7 @@ void Observer::finishOne()
     if (--m_pending > 0)
         return;
     const auto done = std::exchange(m_done, nullptr);
-    done(m_seen); // it may end this
+    done(m_seen); // The callback may destroy this object.
 }
 
 } // namespace halab::running

@@ -15,7 +15,7 @@ using lab::NodeState;
 
 constexpr std::uint16_t alertmanagerPort = 9093;
 
-/// Of a server that has never answered its usual port tells it.
+/// Returns the node kind of a server. If it has never responded, guesses from its port and host name.
 NodeKind kindOf(const SeenServer& server, const WatchedServer& facts)
 {
     const bool isKnown = facts.kind != deploy::Kind::Other;
@@ -31,6 +31,7 @@ template <class Figures> Figures figuresOf(const std::map<std::string, Figures>&
     return found == all.end() ? Figures() : found->second;
 }
 
+/// Returns the attempt counts, or the notification counts if the server does not count attempts.
 Count attemptsOf(const Notifications& figures)
 {
     return figures.attempts.value_or(Count{.all = figures.begun, .failed = figures.failed});
@@ -43,7 +44,7 @@ NodeState stateOf(const WatchedServer& facts)
                                              : NodeState::Stopped;
 }
 
-/// What was not read this time has no number.
+/// Sets the counts that the last poll could not read to NodeView::unknown.
 void markUnknown(const WatchedServer& facts, lab::NodeView& out)
 {
     constexpr int unknown = lab::NodeView::unknown;
@@ -209,7 +210,7 @@ void Picture::noteFailure(lab::LinkLayer layer, const Count& before, const Count
         isFailing = true;
     else if (now.all > before.all)
         isFailing = false;
-    isFailing = isFailing || (now.failed > 0 && now.failed >= now.all); // nothing has ever gone through
+    isFailing = isFailing || (now.failed > 0 && now.failed >= now.all); // No request has ever succeeded.
     link.cut = isFailing;
     if (isFailing)
         link.fault =
@@ -239,7 +240,7 @@ void Picture::addPeers(const std::string& name, const WatchedServer& facts, cons
     for (const auto& [peer, address] : its.peers) {
         const auto to = peer == its.ownName ? name : who.peer(peer);
         if (!linked.insert(to).second)
-            continue; // one that was restarted has two names for a while
+            continue; // A restarted peer is listed under two names for a while.
         addGuest(to, lab::NodeKind::Alertmanager, Words::tr("not watched, a peer in the cluster"));
         addLink(name, to, lab::LinkLayer::Gossip);
     }
@@ -260,7 +261,8 @@ void Picture::addNotified(const std::string& name, const WatchedServer& before, 
     }
 }
 
-/// Of this look alone, for the comparison and the past of the run; the same text stays the same object.
+/// Stores the API responses of this poll in the snapshot, for the comparison view and the run's history. An unchanged
+/// body shares its string with the previous snapshot.
 void Picture::keepAnswers(const Observation& seen)
 {
     auto before = std::exchange(m_answers, {});

@@ -1,3 +1,5 @@
+// Extracts PrometheusFacts from a Prometheus' API responses and metrics.
+
 #include "base/durations.h"
 #include "base/yaml.h"
 #include "deploy/sources/programs.h"
@@ -13,14 +15,15 @@ namespace halab::running {
 
 namespace prometheus_facts {
 
-/// 253 for "2.53.3+ds1"; the newest for what has no number.
+/// Returns major * 100 + minor, such as 253 for "2.53.3+ds1". A version that cannot be parsed counts as the newest.
 int numberOf(const std::string& release)
 {
     const auto version = deploy::versionOfImage(":" + release).value_or(deploy::Version{.major = 99});
     return version.major * 100 + version.minor;
 }
 
-/// Of the release next below; the flags that a program has by itself hardly change.
+/// Returns the traits of the newest known release that is not newer than `release`, or else of the oldest. This is
+/// close enough, because flag defaults rarely change.
 const prometheus::Traits& traitsOf(const std::string& release)
 {
     const prometheus::Traits* out = &prometheus::releases().front();
@@ -35,7 +38,7 @@ std::map<std::string, std::string> givenFlags(const SeenServer& server)
     auto out = readTexts(server.value("/api/v1/status/flags"));
     for (const auto& [name, value] : prometheus::flagsOfRelease(prometheus::Options(traitsOf(server.release))))
         if (const auto found = out.find(name); found != out.end() && found->second == value &&
-            name != "web.listen-address") // where ours listens by itself is not where theirs does
+            name != "web.listen-address") // HA Lab's default differs from that of the real Prometheus.
             out.erase(found);
     // Debian's builds have defaults of their own, and one value is computed from others.
     static const std::set<std::string> unsaid{
@@ -53,7 +56,7 @@ Duration secondsOf(const json::Value& value)
     return std::chrono::round<std::chrono::milliseconds>(std::chrono::duration<double>(value.numberOr(0)));
 }
 
-/// `    labels:` with a line for each; nothing for none.
+/// Formats a rule's labels or annotations as a YAML map under `key`. Returns an empty string if there are none.
 std::string mapText(const std::string& key, const json::Value& value)
 {
     std::string out;
@@ -114,7 +117,7 @@ void readRules(const SeenServer& server, PrometheusFacts& facts)
     });
 }
 
-/// The metrics name an Alertmanager with the path of its API.
+/// Strips the API path, which Prometheus includes when it reports the URL of an Alertmanager.
 std::string shortAddress(const std::string& url)
 {
     const auto address = alertmanagerAddress(url);
@@ -159,7 +162,8 @@ void readSending(const SeenServer& server, PrometheusFacts& facts, Facts& out)
     facts.isCountedForEach = sent->isCountedForEach;
 }
 
-/// Each alert is put into every queue. Those that all others together have not taken, the one with most has lost, too.
+/// Returns a lower bound on the alerts that no Alertmanager accepted. Each alert enters every queue, so this is the
+/// largest queue's total minus what all of them accepted together.
 double droppedByAll(const std::map<std::string, Count>& alerts)
 {
     double most = 0, taken = 0;
@@ -174,7 +178,7 @@ double droppedByAll(const std::map<std::string, Count>& alerts)
 
 std::optional<Sent> sentOf(const SeenServer& prometheus)
 {
-    constexpr int countsAlerts = 301, hasQueues = 310; // the releases from which on
+    constexpr int countsAlerts = 301, hasQueues = 310; // Releases 3.1 and 3.10.
     const std::string sent = "prometheus_notifications_sent_total", errors = "prometheus_notifications_errors_total",
                       dropped = "prometheus_notifications_dropped_total",
                       requests = "prometheus_notifications_latency_seconds_count";
@@ -186,7 +190,7 @@ std::optional<Sent> sentOf(const SeenServer& prometheus)
     auto drops = metrics->by("alertmanager", dropped), failures = metrics->by("alertmanager", errors);
     out.isCountedForEach = drops.empty() ? release >= hasQueues : !drops.contains("");
     for (const auto& [url, count] : metrics->by("alertmanager", sent)) {
-        // With queues of their own only successes are counted as sent, and the drops include the errors.
+        // With separate queues, only successes count as sent, and the drops include the errors.
         const double failed = std::max(failures[url], drops[url]);
         out.alerts[url] = {.all = count + (out.isCountedForEach ? failed : 0), .failed = failed};
     }

@@ -49,7 +49,7 @@ bool mayLackUdp(const GossipFacts& gossip)
     constexpr double fewPings = 5, secondsApart = 3;
     const double uptime = std::chrono::duration<double>(gossip.uptime).count();
     const bool hadManyPings = gossip.pings >= fewPings && gossip.pings * secondsApart >= uptime;
-    // A peer gossips on what is new to it, so about as many updates come back as were sent.
+    // Peers rebroadcast updates that are new to them, so about as many are received as were sent.
     return gossip.members > 1 && (hadManyPings || gossip.updatesSent > 2 * gossip.updatesReceived);
 }
 

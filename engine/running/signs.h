@@ -1,6 +1,6 @@
 #pragma once
 
-// What a server's counters say about its connections. `check` reports it, and a twin has it.
+// Detects failing connections from a server's counters. `halab check` reports them, and a cluster copy reproduces them.
 
 #include "running/facts.h"
 
@@ -8,26 +8,32 @@
 
 namespace halab::running {
 
-/// Of requests or attempts: more than the few that fail while somebody starts.
+/// Returns whether at least 3 and at least 5% of the attempts failed, which is more than is normal during a startup.
 bool doesFail(const Count& requests);
 
-/// Whether a Prometheus does not reach one of its `alertmanagers`.
+/// Returns whether `alertmanager` is one of `facts.alertmanagers`, and a significant share of the requests to it
+/// failed.
 bool doRequestsFail(const PrometheusFacts& facts, const std::string& alertmanager);
 
-/// Whether a notification waits for a receiver of this kind, whose attempts fail.
+/// Whether a notification is stuck because the attempts of its integration fail.
 enum class Failing {
+    /// The counters show no stuck notification.
     No,
-    Perhaps, ///< few of many attempts have failed, or what looks as if it waited may have been kept back
+    /// Only a small share of the attempts failed, or `send_resolved: false` may explain the undelivered notification.
+    Perhaps,
+    /// A notification is undelivered, and a significant share of the attempts failed.
     Yes,
 };
 Failing failingOf(const AlertmanagerFacts& facts, const std::string& integration);
-bool doesIntegrationFail(const AlertmanagerFacts& facts, const std::string& integration); ///< Failing::Yes
+/// Returns whether assessIntegration() yields IntegrationHealth::Failing.
+bool doesIntegrationFail(const AlertmanagerFacts& facts, const std::string& integration);
 
-/// So long HA Lab waits for a ping that is answered by UDP. An Alertmanager sends one a second unless told otherwise.
+/// How long HA Lab waits for a ping to be answered over UDP. By default, an Alertmanager sends one per second.
 inline constexpr Duration pingPatience = std::chrono::seconds{5};
-/// Whether pings that stay unanswered would prove something: they came often until now, or updates do not come back.
+/// Returns whether unanswered pings would prove that UDP is blocked: pings were frequent so far, or far fewer updates
+/// are received than sent.
 bool mayLackUdp(const GossipFacts& gossip);
-/// Gossip reaches this Alertmanager by TCP alone.
+/// Returns whether gossip reaches this Alertmanager only over TCP.
 bool hearsNoUdp(const AlertmanagerFacts& facts);
 
 } // namespace halab::running

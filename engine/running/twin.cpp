@@ -22,7 +22,7 @@ namespace twin_detail {
 
 using deploy::Kind, deploy::Server;
 
-constexpr std::string_view thisMachine = "this machine"; ///< of servers that were named by a loopback address
+constexpr std::string_view thisMachine = "this machine"; ///< The machine name of servers that have a loopback address.
 
 void setFlag(Server& server, const std::string& name, const std::string& value)
 {
@@ -41,29 +41,34 @@ public:
     Result<deploy::Subject> subject();
 
 private:
-    /// With the faults that the servers have.
+    /// Builds the lab nodes, including the faults that the real servers have.
     Result<deploy::ClusterNodes> nodes();
     std::string nameOf(const SeenServer& seen);
     void addPrometheus(const SeenServer& seen, Facts facts);
     void addAlertmanager(const SeenServer& seen, Facts facts);
+    /// Assigns machines, addresses and peers, so that the copied servers reach each other as the real ones do.
     void connect();
     void findTold(const std::string& told);
     Server* memberAt(const Address& address);
     void addPeers();
+    /// Records a Prometheus' active alerts, down targets and reachable Alertmanagers.
     void noteReal(const PrometheusFacts& facts);
 
     const Observation& m_observation;
-    bool m_keepsAlerts; ///< those that fire now
+    bool m_keepsAlerts;
     deploy::Deployment m_deployment;
-    std::vector<TwinMember> m_members; ///< the Alertmanagers
-    std::set<std::string> m_told; ///< addresses to which alerts get through
-    std::set<std::string> m_real; ///< labels of the alerts that are pending or firing
-    std::set<std::string> m_down; ///< the label of each target that is down, as alerts about it have it
+    std::vector<TwinMember> m_members;
+    std::set<std::string> m_told; ///< The addresses to which a real Prometheus successfully sends alerts.
+    /// The formatted label sets of the alerts that are pending or firing in the real cluster.
+    std::set<std::string> m_real;
+    std::set<std::string> m_down; ///< The text `instance="…"` for each target that is down, as it appears in alerts.
     std::set<std::string> m_names;
+    /// Messages for the user about how the copy relates to the real cluster.
     std::vector<std::string> m_notes;
 };
 
-/// "prometheus-1" for "prometheus-1.example.org". An address and a forwarded port are no names.
+/// Returns a unique node name, such as "prometheus-1" for "prometheus-1.example.org". IP and loopback addresses get a
+/// numbered name.
 std::string Twin::nameOf(const SeenServer& seen)
 {
     const auto& host = seen.address.host();
@@ -106,7 +111,7 @@ void Twin::addPrometheus(const SeenServer& seen, Facts facts)
                 "The last reload of %1 failed. Here it has the files that it loaded before, so it survives a restart."),
             {name}));
     if (its.flags.contains("web.external-url") && seen.value("/api/v1/status/flags")["web.route-prefix"].text() == "/")
-        its.flags["web.route-prefix"] = "/"; // else it would take the path of the proxy in front of it
+        its.flags["web.route-prefix"] = "/"; // It would otherwise default to the path of the reverse proxy.
     Server server = serverOf(seen, facts);
     server.name = name;
     server.names = {name, seen.address.host()};
@@ -123,7 +128,7 @@ void Twin::addAlertmanager(const SeenServer& seen, Facts facts)
         configuration = withTemplateFile(configuration, path);
     Server server = serverOf(seen, facts);
     server.name = nameOf(seen);
-    server.names.clear(); // until somebody sends alerts to it
+    server.names.clear(); // connectServers() assigns the names.
     if (facts.isReloaded == false)
         m_notes.push_back(filled(
             Words::tr(
@@ -133,7 +138,8 @@ void Twin::addAlertmanager(const SeenServer& seen, Facts facts)
         setFlag(server, "cluster.listen-address", {});
     const auto& peers = facts.alertmanager->peers;
     if (const auto own = std::ranges::find(peers, facts.alertmanager->peerName, &PeerFact::name); own != peers.end())
-        setFlag(server, "cluster.listen-address", own->address); // else its neighbour's web port could be taken for it
+        // Otherwise another server's web port could be mistaken for its gossip port.
+        setFlag(server, "cluster.listen-address", own->address);
     if (!templates.empty()) {
         server.files.push_back(
             {.path = path, .document = {.text = templates, .place = server.place, .root = {}}, .mount = server.place});
@@ -144,7 +150,8 @@ void Twin::addAlertmanager(const SeenServer& seen, Facts facts)
     m_deployment.servers.push_back(std::move(server));
 }
 
-/// The Alertmanager that a Prometheus calls so, by its address or by that at which it gossips.
+/// Returns the Alertmanager that a Prometheus reaches at `address`, matched by web address or gossip host. Returns
+/// nullptr if there is none.
 Server* Twin::memberAt(const Address& address)
 {
     const auto isIt = [&](const TwinMember& member) {
@@ -163,7 +170,8 @@ Server* Twin::memberAt(const Address& address)
     return server == m_deployment.servers.end() ? nullptr : &*server;
 }
 
-/// Who is told gets the name and the port by which it is.
+/// Gives an Alertmanager the host name, port and path of `url`, to which a Prometheus sends alerts. If none matches the
+/// URL, picks one that has no name yet.
 void Twin::findTold(const std::string& told)
 {
     const auto address = readAddress(told);
@@ -191,7 +199,8 @@ void Twin::findTold(const std::string& told)
             one.machine = thisMachine;
 }
 
-/// Each has all the others. What keeps two of them apart is a fault of their link.
+/// Makes all Alertmanagers peers of each other, and completes their web addresses. Real partitions are reproduced as
+/// link faults.
 void Twin::addPeers()
 {
     for (const TwinMember& member : m_members) {
@@ -221,10 +230,10 @@ void Twin::connect()
 {
     const auto isAtHome = [](const SeenServer& seen) { return deploy::lint::isLoopback(seen.address.host()); };
     for (Server& server : m_deployment.servers) {
-        server.areNamesKnown = server.areFlagsKnown = true; // what is missing is filled in
+        server.areNamesKnown = server.areFlagsKnown = true; // Missing values are filled in below.
         server.machine = std::ranges::all_of(m_observation.servers, isAtHome) ? thisMachine : "";
     }
-    if (m_told.empty()) // for some seconds after a start or a reload
+    if (m_told.empty()) // This happens for some seconds after a start or a reload.
         for (const Server& server : m_deployment.servers)
             if (server.prometheus)
                 for (const auto& managers : server.prometheus->alertmanagers)
@@ -232,7 +241,7 @@ void Twin::connect()
                         if (address.value.find(deploy::unreachableEnding) == std::string::npos)
                             m_told.insert("http://" + address.value +
                                 (managers.pathPrefix.starts_with('/') ? "" : "/") + managers.pathPrefix);
-    // Those that are known take their names first.
+    // Assign the URLs that match a specific Alertmanager first.
     const auto isKnown = [&](const std::string& one) {
         const auto address = readAddress(one);
         return address && memberAt(*address) != nullptr;
@@ -244,7 +253,7 @@ void Twin::connect()
     addPeers();
 }
 
-/// These fire wherever they run.
+/// Returns the names of the alerts whose expression needs no series, so that they fire in any cluster.
 std::set<std::string> alertsWithoutSeries(const deploy::Deployment& deployment)
 {
     std::set<std::string> out;

@@ -1,8 +1,8 @@
 #pragma once
 
-// A running cluster as a cluster of one's own, to rehearse a failure: with the same configurations, rules and flags,
-// the alerts that fire now, the silences, and the connections that fail. Receivers and targets are played by stand-ins,
-// as in every such cluster.
+// Copies a running cluster into a lab, so that failures can be tried out safely. The copy has the same configurations,
+// rules and flags, the firing alerts, the silences and the failing connections. Stand-ins replace receivers and
+// targets, as in any custom cluster.
 
 #include "analysis/causes/subject.h"
 #include "analysis/cluster/cluster.h"
@@ -13,11 +13,12 @@
 
 namespace halab::running {
 
-/// The files of a lab folder. What the servers did not tell is filled in, and the notes say so. Errors are those of
-/// deploy::clusterOf().
+/// Returns the files of a lab folder with the copy. Whatever the servers do not report is filled in, and listed in the
+/// notes. Returns an error if the deployment cannot be converted to lab nodes.
 Result<deploy::ClusterFiles> twinOf(const Observation& observation, const std::string& title);
 
-/// The same for a drill, which brings its own alerts and silences. Its places are the servers' pages.
+/// Returns the copy as input for a drill, which supplies its own alerts and silences. Its source locations are the
+/// servers' web pages.
 Result<deploy::Subject> subjectOf(const Observation& observation);
 
 } // namespace halab::running

@@ -12,7 +12,7 @@ namespace halab::running {
 
 namespace twin_state {
 
-constexpr std::size_t silencesMax = 500; ///< a lab creates 20 a second
+constexpr std::size_t silencesMax = 500; ///< A lab creates 20 silences per second.
 
 bool seesPeer(const TwinMember& a, const TwinMember& b)
 {
@@ -48,7 +48,9 @@ void keepLinks(const TwinMember& member, const std::vector<TwinMember>& all, dep
     }
 }
 
-/// The counters tell the kind of a receiver, and not which one it is.
+/// Makes the stand-in for the integration type `kind` fail if the real receiver does. The counters identify only the
+/// type, so this requires a single such integration that fails on all members. Returns a note for the user, or an empty
+/// string if nothing fails.
 std::string keepFailing(const std::string& kind, const std::vector<TwinMember>& members, deploy::ClusterNodes& cluster)
 {
     const auto fails = [&](const TwinMember& one) { return doesIntegrationFail(one.facts, kind); };
@@ -66,7 +68,8 @@ std::string keepFailing(const std::string& kind, const std::vector<TwinMember>& 
             {kind, failing->name});
     deploy::setFlag(*node, "answer.status", {"503"});
     std::erase_if(
-        cluster.notes, [&](const std::string& note) { return note.starts_with(node->name + " "); }); // that it accepts
+        // Removes the note that it accepts notifications.
+        cluster.notes, [&](const std::string& note) { return note.starts_with(node->name + " "); });
     return filled(Words::tr("Notifications by %1 fail on your servers, so its stand-in refuses them."), {kind});
 }
 
@@ -91,7 +94,9 @@ void keepSilences(const std::vector<TwinMember>& members, Time now, deploy::Clus
 {
     struct Kept {
         const SilenceFact* silence = nullptr;
-        std::vector<const TwinMember*> at; ///< the others get it by gossip
+        /// The members on which to create the silence. The others receive it by gossip.
+        std::vector<const TwinMember*> at;
+        /// The number of real Alertmanagers on which the silence is active.
         std::size_t holders = 0;
     };
     std::map<std::string, Kept> byId;
@@ -118,7 +123,7 @@ void keepSilences(const std::vector<TwinMember>& members, Time now, deploy::Clus
     all.reserve(byId.size());
     for (auto& entry : byId)
         all.push_back(std::move(entry.second));
-    // Those that mute an alert now come first, before its notification does.
+    // Silences that currently mute an alert are created first, before that alert is notified.
     std::ranges::stable_partition(all, [&](const Kept& one) { return muting.contains(one.silence->id); });
     all.resize(std::min(all.size(), twin_state::silencesMax));
     for (const Kept& kept : all)

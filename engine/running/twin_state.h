@@ -1,6 +1,6 @@
 #pragma once
 
-// What the Alertmanagers of a running cluster have and lack, beyond their configuration.
+// Copies the runtime state of real Alertmanagers, their faults and silences, into a cluster copy.
 
 #include "analysis/cluster/cluster_nodes.h"
 #include "running/facts.h"
@@ -13,13 +13,13 @@ namespace halab::running {
 struct TwinMember {
     const SeenServer* seen = nullptr;
     AlertmanagerFacts facts;
-    std::string name; ///< in the twin's deployment
+    std::string name; ///< The server's name in the deployment of the copy.
 };
 
-/// Those that do not hear each other do not in the twin, and receivers that fail do there. Returns notes.
+/// Reproduces broken gossip links and failing receivers in `cluster`. Returns notes for the user.
 std::vector<std::string> keepFaults(const std::vector<TwinMember>& members, deploy::ClusterNodes& cluster);
 
-/// Active silences, each for the time that it has left.
+/// Adds the active silences to `cluster`, each with the duration that remains at `now`.
 void keepSilences(const std::vector<TwinMember>& members, Time now, deploy::ClusterNodes& cluster);
 
 } // namespace halab::running

@@ -1,4 +1,5 @@
-// A twin sends its alerts where the server does and scrapes what it scrapes, and fails where it fails.
+// Rewrites prometheus.yml so that a cluster copy has the same Alertmanagers and scrape targets as the real server, and
+// fails to reach the same ones.
 
 #include "analysis/cluster/cluster_nodes.h"
 #include "analysis/cluster/server_node.h"
@@ -22,10 +23,11 @@ namespace twin_targets {
 using edit::EditedYaml;
 using Lines = std::vector<std::string>;
 
-constexpr std::size_t targetsMax = 30; ///< of a job; a lab needs no more to show how it goes
+constexpr std::size_t targetsMax = 30; ///< A lab needs no more targets to show how a job behaves.
 
 std::string placeOf(const Url& url) { return Endpoint{.host = url.host, .port = url.portOrDefault()}.toString(); }
 
+/// Returns "host:port" with a host suffix that makes it unreachable in a lab.
 std::string unreachable(const Url& url)
 {
     std::string host = url.host;
@@ -33,7 +35,8 @@ std::string unreachable(const Url& url)
     return host + std::string(deploy::unreachableEnding) + ":" + std::to_string(url.portOrDefault());
 }
 
-/// Then its targets are not those that it lists.
+/// Returns whether the key is a service discovery or relabel_configs. With either, the actual targets differ from the
+/// listed ones.
 bool isDiscovery(const yaml::Member& member)
 {
     return member.key.scalar.ends_with("_sd_configs") || member.key.scalar == "relabel_configs";
@@ -71,6 +74,7 @@ auto namedIn(const std::string& value, const std::vector<Address>& all)
     });
 }
 
+/// Replaces Alertmanager discovery in `file` with the discovered addresses, and makes the failing ones unreachable.
 Status setAlertmanagers(
     EditedYaml& file, const PrometheusFacts& facts, const std::string& name, std::vector<std::string>& notes)
 {
@@ -106,12 +110,13 @@ Status setAlertmanagers(
 
 bool isDown(const TargetFact& target) { return target.health == "down"; }
 
-/// What the jobs of one server have become.
+/// Formats static targets for the jobs of one server, and records the changes for the user's notes.
 struct Jobs {
     std::set<std::string> fixed, down, fromOtherFiles;
     std::vector<std::string> cut;
 
-    /// With the labels that the targets have after relabelling.
+    /// Returns the lines of `static_configs` for `targets`, with their labels after relabelling. `path` is the job's
+    /// metrics path.
     Lines listOf(const std::string& job, const std::string& path, std::vector<TargetFact> targets)
     {
         if (targets.size() > targetsMax) {
@@ -142,7 +147,8 @@ struct Jobs {
     }
 };
 
-/// The server shows the targets of jobs that stand in other files, and not the jobs.
+/// Replaces `scrape_config_files` with static jobs. Prometheus reports the targets of those jobs, but not their
+/// settings.
 Status addOtherJobs(EditedYaml& file, const std::map<std::string, std::vector<TargetFact>>& others, Jobs& jobs)
 {
     if (!file.has({"scrape_config_files"}))

@@ -17,24 +17,27 @@ namespace twin_texts {
 
 constexpr std::size_t firingMax = 500;
 
+/// Formats labels or annotations as a YAML map under `key`, with template actions escaped. Returns an empty string if
+/// there are none.
 std::string mapText(const std::string& key, const std::map<std::string, std::string>& values)
 {
     std::string out;
     for (auto [name, value] : values) {
-        replaceAll(value, "{{", R"({{ "{{" }})"); // it has been filled in before
+        replaceAll(value, "{{", R"({{ "{{" }})"); // The value has already been expanded.
         out += "      " + yaml::quoteScalar(name) + ": " + yaml::quoteScalar(value) + "\n";
     }
     return out.empty() ? out : "    " + key + ":\n" + out;
 }
 
-/// Its own rule fires it in every lab.
+/// Returns whether the alert's expression is constant, so that its own rule fires it in any lab.
 bool alwaysFires(const AlertFact& alert)
 {
     const auto expression = promql::parseOfAnyRelease(alert.expression);
     return expression != nullptr && prometheus::isConstant(*expression);
 }
 
-/// Beside the token of a bot, Alertmanager shows what it has made of it. A bot needs the address in the file itself.
+/// Replaces the `app_…` and `api_url` settings of a Slack bot with Slack's public API URL. Alertmanager reports derived
+/// settings next to a bot's token, and a bot needs the URL inline rather than in a secret file.
 Status mendSlack(edit::EditedYaml& slack)
 {
     const auto valueOf = [&](const std::string& key) { return slack.at({key}) ? slack.at({key})->scalar : ""; };
@@ -119,14 +122,14 @@ std::string withSecretFiles(const std::string& configuration)
 {
     constexpr std::string_view secret = "url: <secret>";
     std::string out;
-    int count = 0; // each service has an address of its own
+    int count = 0; // Each URL gets its own file.
     const std::string withSlackUrls = editConfiguration(configuration, [](edit::EditedYaml& file) {
         return file.editItems({"receivers"},
             [](edit::EditedYaml& receiver) { return receiver.editItems({"slack_configs"}, twin_texts::mendSlack); });
     });
     for (const std::string& line : edit::splitLines(withSlackUrls)) {
         if (line.ends_with("_file: \"\"") || line.starts_with("  slack_app_token"))
-            continue; // later releases print a file that is not set; each receiver has inherited the token
+            continue; // Newer releases print unset file settings. Each receiver has already inherited the global token.
         const auto key = line.substr(std::min(line.find_first_not_of(" -"), line.size()));
         if (!line.ends_with(secret)) {
             out += line + "\n";

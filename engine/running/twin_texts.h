@@ -1,6 +1,6 @@
 #pragma once
 
-// What a twin needs to be otherwise in the texts that the servers show.
+// Adapts the configurations that running servers report, so that they work in a cluster copy.
 
 #include "base/edit/edited_yaml.h"
 #include "running/facts.h"
@@ -15,28 +15,31 @@ namespace halab::running {
 /// Applies `change` to a configuration. If that fails, returns the configuration unchanged, for its loader to report.
 std::string editConfiguration(const std::string& configuration, const std::function<Status(edit::EditedYaml&)>& change);
 
-/// prometheus.yml with the targets and Alertmanagers that the server has found, in place of the services that it asks
-/// for them. Those that it does not reach get addresses at which nobody answers. `notes` says all that.
+/// Returns prometheus.yml with service discovery replaced by the targets and Alertmanagers that the server has
+/// discovered. Those that it cannot reach get unreachable addresses. Describes the changes in `notes`.
 std::string withFoundTargets(const PrometheusFacts& facts, const std::string& name, std::vector<std::string>& notes);
 
+/// The name of the rule group that makeFiringAlertRules() generates.
 inline constexpr std::string_view firingGroup = "fired when this cluster was copied";
 
-/// A rule file whose alerts fire at once: those that fired on the server, but for those that its own rules fire
-/// anywhere. Empty if there are none.
+/// Returns a rule file that immediately fires the alerts that are firing on the server, except those whose own rule
+/// always fires. Returns an empty string if there are none.
 std::string rulesOfFiring(const PrometheusFacts& facts, const std::string& name, std::vector<std::string>& notes);
-/// One more file of rules.
+/// Returns the configuration with `path` added to `rule_files`.
 std::string withRuleFile(const std::string& configuration, const std::string& path);
 
-/// Without keys that later servers print with their defaults, and that a lab has no use for.
+/// Returns the configuration without the keys that newer servers print with their defaults, and that a lab does not
+/// use.
 std::string withoutIdleDefaults(const std::string& configuration);
 
-/// alertmanager.yml in which addresses that are secret stand in files, which the builder of clusters fills in.
+/// Returns alertmanager.yml with each `<secret>` URL replaced by a `…_file` setting. The cluster builder creates those
+/// files.
 std::string withSecretFiles(const std::string& configuration);
 
-/// Templates that alertmanager.yml uses and that stand in files, which no server shows: each says what fires. Empty if
-/// there are none.
+/// Returns stand-in definitions for the custom templates that alertmanager.yml uses, because the API does not expose
+/// template files. Each prints the status and the alert name. Returns an empty string if there are none.
 std::string missingTemplates(const std::string& configuration);
-/// One more file of templates.
+/// Returns the configuration with `path` added to `templates`.
 std::string withTemplateFile(const std::string& configuration, const std::string& path);
 
 } // namespace halab::running

@@ -9,10 +9,10 @@ namespace halab::running {
 
 namespace watch_detail {
 
-/// Of a log that was there before: its end.
+/// Limit on how much is read from the end of a log file that already has content.
 constexpr std::uint64_t historyBytesMax = std::uint64_t{32} * 1024 * 1024;
 constexpr std::size_t pieceBytes = std::size_t{1024} * 1024;
-/// Of what comes before the first look is over.
+/// Limit on the log chunks that are buffered until the first poll has finished.
 constexpr std::size_t earlyMax = 4096;
 
 } // namespace watch_detail
@@ -37,11 +37,11 @@ void Watch::meet()
 {
     const auto met = [this](Observation seen) {
         m_seen = std::move(seen);
-        if (follow()) // names may change with the last server that is added
+        if (follow()) // Adding a server may change the names of the others.
             return meet();
         if (withoutDoubles(m_seen).servers.size() == m_seen.servers.size())
             return take(m_seen);
-        // Two servers may have started at one moment: their flags and files tell them apart.
+        // Two servers may have the same start time. A full poll distinguishes them by flags and configuration.
         m_observer.look([this](const Observation& /*all*/) {
             m_observer.dropDoubles();
             look();
@@ -55,7 +55,7 @@ void Watch::look()
     m_observer.look([this](Observation seen) { take(std::move(seen)); }, watchedPaths);
 }
 
-/// Whether there are more to be asked now.
+/// Adds the discovered servers to the observer, if that is enabled. Returns whether any was added.
 bool Watch::follow()
 {
     const auto further = m_options.follows ? furtherServers(m_seen) : std::vector<Further>();
@@ -71,7 +71,7 @@ void Watch::take(Observation seen)
     if (m_hasLooked)
         readLogs();
     m_watcher.take(m_seen, m_host.clock().now());
-    if (!std::exchange(m_hasLooked, true)) { // it has told whose logs these are
+    if (!std::exchange(m_hasLooked, true)) { // Logs can only be attributed to servers after the first poll.
         for (const auto& piece : std::exchange(m_early, {}))
             m_watcher.addLog(piece.name, piece.server, piece.text);
         readLogs();
@@ -104,7 +104,7 @@ void Watch::readLog(const LogFile& log)
     m_logTroubles.erase(log.path);
     const auto [known, isNew] = m_read.emplace(log.path, *size - std::min(*size, watch_detail::historyBytesMax));
     auto& at = known->second;
-    if (at > *size) // it was rotated, or cut
+    if (at > *size) // The file was rotated or truncated.
         at = 0;
     while (at < *size) {
         const auto piece = m_host.disk().readRange(log.path, at, watch_detail::pieceBytes);

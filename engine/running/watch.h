@@ -1,6 +1,6 @@
 #pragma once
 
-// Looks at a running cluster again and again, and reads its logs as they grow: what `halab watch` and the window do.
+// Polls a running cluster periodically and follows its log files. Used by `halab watch` and the GUI.
 
 #include "host/host.h"
 #include "running/asker.h"
@@ -16,17 +16,18 @@
 
 namespace halab::running {
 
-/// A file that an Alertmanager writes its log into.
+/// An Alertmanager log file to follow.
 struct LogFile {
     std::string path;
-    std::string server; ///< whose it is; empty = as its lines or its name say
+    /// The name of the server that writes it. If empty, it is inferred from the lines or the file name.
+    std::string server;
 };
 
 struct WatchOptions {
     std::vector<Address> servers;
     std::vector<LogFile> logs;
-    bool follows = false; ///< also asks the servers that these name
-    Duration interval = std::chrono::seconds{5}; ///< from the end of one look to the next
+    bool follows = false; ///< Whether to also query the servers that `servers` refer to.
+    Duration interval = std::chrono::seconds{5}; ///< The time from the end of one poll to the start of the next.
     AskerOptions asker;
 };
 
@@ -34,20 +35,20 @@ class Watch {
 public:
     Watch(Host& host, WatchOptions options);
 
-    /// Calls `looked` after each look; it may end this.
+    /// Starts polling. `onPolled` is called after each poll, and may destroy this object.
     void start(std::function<void()> looked);
-    /// More of a log that is no file: standard input.
+    /// Appends a chunk of a log that is not a file, such as standard input.
     void addLog(const std::string& name, const std::string& server, std::string_view piece);
 
-    /// One more file, from its beginning.
+    /// Follows another log file, including up to 32 MiB of its existing content.
     void addFile(const LogFile& log) { m_options.logs.push_back(log); }
 
     const Watcher& watcher() const { return m_watcher; }
     std::vector<Event> takeEvents() { return m_watcher.takeEvents(); }
     Asker& asker() { return m_asker; }
-    /// As of the last look.
+    /// Returns the responses of the last poll.
     const Observation& seen() const { return m_seen; }
-    /// Why a log cannot be read, by its path.
+    /// Returns the error of each log file that cannot be read, keyed by path.
     const std::map<std::string, std::string>& logTroubles() const { return m_logTroubles; }
 
 private:
@@ -55,7 +56,7 @@ private:
         std::string name, server, text;
     };
 
-    /// The first looks, until it is known who is there.
+    /// Polls until all servers are discovered and duplicates are removed, then starts periodic polling.
     void meet();
     void look();
     void take(Observation seen);
@@ -72,8 +73,9 @@ private:
     std::function<void()> m_looked;
     Timer m_next;
     bool m_hasLooked = false;
-    std::vector<Piece> m_early; ///< of logs, before the first look
-    std::map<std::string, std::uint64_t> m_read; ///< bytes, by path
+    std::vector<Piece> m_early; ///< Log chunks that arrived before the first poll finished.
+    /// The byte offset up to which each log file has been read, keyed by path.
+    std::map<std::string, std::uint64_t> m_read;
     std::map<std::string, std::string> m_logTroubles;
 };
 

@@ -22,22 +22,23 @@ namespace watch_text_detail {
 
 using explain::countWords;
 
+/// Pads `text` to the width `columns`, plus two separating spaces.
 std::string padded(const std::string& text, std::size_t columns)
 {
     return text + std::string(columns - std::min(columns, text.size()) + 2, ' ');
 }
 
-/// "14:03:12"
+/// Returns a time such as "14:03:12".
 std::string clock(Time at) { return explain::clockWords(at).substr(0, 8); }
 
-/// "2 alerts", "alerts unknown"
+/// Returns a text such as "2 alerts" or "alerts unknown".
 std::string counted(int count, const std::string& thing, const std::string& state = {})
 {
     return count == lab::NodeView::unknown ? thing + "s" + state + " unknown"
                                            : countWords(std::size_t(count), thing) + state;
 }
 
-/// "3 of 4 targets up, 1 alert firing, 2 alerts pending"
+/// Returns a text such as "3 of 4 targets up, 1 alert firing, 2 alerts pending".
 std::string prometheusText(const lab::NodeView& node)
 {
     auto out = node.targetsTotal == lab::NodeView::unknown
@@ -95,7 +96,7 @@ void addServers(const Watcher& watcher, std::vector<std::string>& out)
     for (const auto& node : watcher.snapshot()->nodes) {
         const auto server = watcher.look().servers.find(node.name);
         if (server == watcher.look().servers.end())
-            continue; // a guest
+            continue; // A guest node, which is not watched.
         const auto& facts = server->second;
         const auto text = !facts.isUp                  ? facts.troubleText()
             : facts.kind == deploy::Kind::Alertmanager ? alertmanagerText(node, facts)
@@ -104,14 +105,16 @@ void addServers(const Watcher& watcher, std::vector<std::string>& out)
     }
 }
 
-/// An alert, and which servers have it in which state.
+/// The state of one alert across all servers.
 struct Spread {
+    /// The earliest start time that any server reports.
     Time since{};
+    /// Pairs of a server name and the alert's state on that server.
     std::vector<std::pair<std::string, std::string>> states;
-    std::set<std::string> silences, inhibitors, receivers; ///< in words
+    std::set<std::string> silences, inhibitors, receivers; ///< Formatted for display.
 };
 
-/// {job="app"} (by anna, until 2026-01-01T14:00:00Z)
+/// Returns a text such as `{job="app"} (by anna, until 2026-01-01T14:00:00Z)`, or `id` if the silence is unknown.
 std::string silenceText(const WatchedServer& facts, const std::string& id)
 {
     const auto silence = facts.alertmanager.silences.find(id);
@@ -130,7 +133,8 @@ std::string stateOf(const WatchedServer& facts, const HeldAlert& alert)
                                                    : "pending";
 }
 
-/// Servers add labels of their own on the way, so that an alert is found by its name and what it is about.
+/// Returns the alert's name and instance. This identifies it across servers, whose label sets differ because of
+/// external labels.
 std::string subjectOf(const HeldAlert& alert)
 {
     const auto instance = alert.labels.get("instance");
@@ -210,6 +214,7 @@ void addLinks(const Watcher& watcher, std::vector<std::string>& out)
     out.insert(out.end(), lines.begin(), lines.end());
 }
 
+/// Writes the JSON field `name`, with null for NodeView::unknown.
 void writeCount(std::string_view name, int count, json::Writer& out)
 {
     count == lab::NodeView::unknown ? out.key(name).null() : out.field(name, count);
@@ -277,7 +282,7 @@ void writeAlert(const std::string& subject, const Spread& spread, json::Writer& 
     out.endObject();
 }
 
-/// What other lines say already, or nobody waits for.
+/// Returns false for events that repeat other lines or are of little interest.
 bool isTold(const Event& event)
 {
     static constexpr std::array<std::string_view, 8> quiet{kind::log, kind::notificationReceived, kind::alertPost,

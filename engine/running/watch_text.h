@@ -1,6 +1,6 @@
 #pragma once
 
-// A watched cluster on the command line: how it is now, and what happens there, for people and for scripts.
+// Formats the state and the events of a watched cluster for the command line, as text and as JSON.
 
 #include "running/watcher.h"
 
@@ -10,16 +10,18 @@
 
 namespace halab::running {
 
-/// How the cluster is: its servers, their alerts, and who reaches whom.
+/// Returns lines that describe the cluster's servers, alerts and connections.
 std::vector<std::string> stateText(const Watcher& watcher);
 std::string stateJson(const Watcher& watcher);
-/// "alertmanager-1: /api/v2/alerts answers with status 429", for each page that a server has not given at this look.
+/// Returns a line for each endpoint that could not be read in `poll`: "alertmanager-1: /api/v2/alerts answers with
+/// status 429".
 std::vector<std::string> unreadText(const Look& look);
 
-/// One thing that happened, with where it was observed, or that it was concluded. Nothing for what only fills a table.
+/// Returns a line with the event and where it was observed, or that it was inferred. Returns std::nullopt for low-level
+/// events that are not printed.
 std::optional<std::string> eventText(const Event& event, std::size_t nameColumns);
 std::string eventJson(const Event& event);
-/// For eventText(): room for the longest name.
+/// Returns the length of the longest server name, for formatWatchEvent().
 std::size_t nameColumns(const Watcher& watcher);
 
 } // namespace halab::running

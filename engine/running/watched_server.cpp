@@ -19,21 +19,22 @@ constexpr char alertsOfRules[] = "/api/v1/alerts", targets[] = "/api/v1/targets?
                alertmanagers[] = "/api/v1/alertmanagers", runtime[] = "/api/v1/status/runtimeinfo",
                status[] = "/api/v2/status", alerts[] = "/api/v2/alerts", groups[] = "/api/v2/alerts/groups",
                silences[] = "/api/v2/silences", metrics[] = "/metrics";
-/// process_start_time_seconds and on(instance) (alertmanager_build_info or prometheus_build_info)
+/// Queries the start times of the scraped Prometheus and Alertmanager servers:
+///   process_start_time_seconds and on(instance) (alertmanager_build_info or prometheus_build_info)
 constexpr char starts[] = "/api/v1/query?query=process_start_time_seconds%20and%20on%28instance%29%20%28"
                           "alertmanager_build_info%20or%20prometheus_build_info%29";
 constexpr char ownStart[] = "process_start_time_seconds";
 
 Time timeOf(const json::Value& text) { return readTime(text).value_or(Time{}); }
 
-/// Gives `use` what a server has said this time; does nothing where it has not.
+/// Calls `visitor` with the parsed response for `path`. Does nothing if it could not be read.
 void read(const SeenServer& server, std::string_view path, const std::function<void(const json::Value&)>& use)
 {
     if (const auto value = server.value(path); !value.isNull())
         use(value);
 }
 
-/// Returns `isRead`.
+/// Records in `out` that `topic` was read, or why it was not. Returns `isRead`.
 bool note(bool isRead, Topic topic, const SeenServer& server, std::string_view path, WatchedServer& out)
 {
     if (isRead)
@@ -43,7 +44,8 @@ bool note(bool isRead, Topic topic, const SeenServer& server, std::string_view p
     return isRead;
 }
 
-/// The counters of a new process begin at 0, also where they cannot be read this time.
+/// Sets the start time. After a restart, also resets the counters, because they start at 0 even if this poll cannot
+/// read them.
 void setStart(Time start, WatchedServer& out)
 {
     if (std::exchange(out.startedAt, start) >= start)
@@ -199,7 +201,7 @@ std::size_t WatchedServer::firing() const
 
 std::string WatchedServer::troubleText() const
 {
-    // "dial tcp 10.0.0.5:9090: connect: connection refused"; other sentences need their beginning.
+    // Shortens "dial tcp 10.0.0.5:9090: connect: connection refused" to its last part. Other errors stay complete.
     const auto last = trouble.starts_with("dial ") ? trouble.rfind(": ") : std::string::npos;
     const auto why = last == std::string::npos ? trouble : trouble.substr(last + 2);
     return absence != Absence::Down ? trouble : filled(Words::tr("does not answer: %1"), {why});

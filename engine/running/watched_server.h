@@ -1,8 +1,8 @@
 #pragma once
 
-// What a server says again and again while it is watched. `facts.h` has all that one look at it finds, for who judges
-// or copies it; here is what changes. What a server did not say this time stays as it was, so that the next answer
-// can be compared with it, and is marked as unknown.
+// The changing state of a watched server, which each poll updates. facts.h has the complete data for checks and cluster
+// copies. Data that a poll could not read is marked as unknown, but retains its previous value, so that the next
+// response can be compared with it.
 
 #include "base/time.h"
 #include "model/labels.h"
@@ -17,14 +17,15 @@
 
 namespace halab::running {
 
-/// An alert of a Prometheus' rules, or one that an Alertmanager holds.
+/// An active alert of a watched Prometheus or Alertmanager.
 struct HeldAlert {
     model::Labels labels;
-    bool isFiring = true; ///< else it is pending
-    bool isMuted = false; ///< silenced or inhibited
-    Time since{}; ///< active since then
-    Time updatedAt{}; ///< by an Alertmanager
-    std::vector<std::string> silencedBy{}, inhibitedBy{}, receivers{}; ///< ids, fingerprints, names
+    bool isFiring = true; ///< If false, the alert is pending.
+    bool isMuted = false; ///< Whether the alert is silenced or inhibited.
+    Time since{};
+    Time updatedAt{}; ///< Only set by Alertmanager.
+    /// Silence IDs, alert fingerprints and receiver names, respectively.
+    std::vector<std::string> silencedBy{}, inhibitedBy{}, receivers{};
 
     std::string name() const { return std::string(labels.get(model::alertNameLabel)); }
 };
@@ -37,66 +38,73 @@ struct ScrapeTarget {
 };
 
 struct HeldSilence {
-    std::string matchers, state, createdBy, comment; ///< {alertname="InstanceDown"}, active
+    /// Matchers and state look like {alertname="InstanceDown"} and "active".
+    std::string matchers, state, createdBy, comment;
     Time updatedAt{}, endsAt{};
 };
 
-/// Alerts of which a receiver gets one notification.
+/// An aggregation group: the alerts that a receiver gets in one notification.
 struct HeldGroup {
-    std::string labels, receiver; ///< {job="app"}
-    std::set<std::string> alerts; ///< their fingerprints, without the muted ones
+    std::string labels, receiver; ///< The group labels, such as {job="app"}, and the receiver name.
+    std::set<std::string> alerts; ///< The fingerprints of the alerts that are not muted.
 };
 
 struct WatchedPrometheus {
     Time configuredAt{};
-    bool isConfigured = true; ///< the last reload was accepted
-    std::set<std::string> alertmanagers; ///< to which it sends alerts: URLs
-    std::map<std::string, ScrapeTarget> targets; ///< by URL
+    bool isConfigured = true;
+    std::set<std::string> alertmanagers; ///< The URLs to which it sends alerts.
+    std::map<std::string, ScrapeTarget> targets; ///< Keyed by scrape URL.
     Sent sent;
-    std::map<std::string, double> starts; ///< of the servers that it scrapes, by host and port: as they say it
+    /// The process_start_time_seconds of each Prometheus and Alertmanager that it scrapes, keyed by "host:port".
+    std::map<std::string, double> starts;
 };
 
 struct WatchedAlertmanager {
-    std::string ownName; ///< in its cluster
-    std::string clusterStatus; ///< ready | settling | disabled
-    std::map<std::string, std::string> peers; ///< itself, too: gossip addresses by names, in the order of their turns
-    std::map<std::string, HeldSilence> silences; ///< by id
+    std::string ownName; ///< Its own peer name in the cluster.
+    std::string clusterStatus; ///< "ready", "settling" or "disabled".
+    /// Maps each member's gossip name to its gossip address, including its own. The order is that of the peer
+    /// positions.
+    std::map<std::string, std::string> peers;
+    std::map<std::string, HeldSilence> silences; ///< Keyed by ID.
     std::vector<HeldGroup> groups;
-    std::map<std::string, Notifications> notifications; ///< by the kind of integration: "webhook"
+    std::map<std::string, Notifications> notifications; ///< Keyed by integration type, such as "webhook".
     std::vector<IntegrationFact> integrations;
-    std::size_t configuration = 0; ///< a hash of it
+    std::size_t configuration = 0; ///< Avoids parsing an unchanged configuration again.
 
-    /// In the order of turns, from 0; -1 = not known.
+    /// Returns the zero-based peer position, which determines the peer wait, or -1 if it is unknown.
     int position() const;
-    /// Notifications that receivers have accepted; nothing where the metrics do not tell.
+    /// Returns the number of notifications that receivers accepted, or std::nullopt if the metrics do not show it.
     std::optional<double> delivered() const;
 };
 
-/// What a server tells on a page of its own.
+/// A part of a server's state that is read from its own endpoint, and so can fail separately.
 enum class Topic { Start, Alerts, Targets, Silences, Groups, Counters };
 
 struct WatchedServer {
-    deploy::Kind kind = deploy::Kind::Other; ///< as it was found out last
+    deploy::Kind kind = deploy::Kind::Other; ///< The result of the last successful identification.
     bool isUp = false;
-    std::string trouble; ///< why it does not answer, or what is wrong with who does
-    Absence absence = Absence::Down; ///< of one that is not up
+    std::string trouble; ///< Why the server is unavailable. Empty if it is up.
+    Absence absence = Absence::Down; ///< Only meaningful if `isUp` is false.
     std::string release;
     Time startedAt{};
-    double start = 0; ///< of its process, as its metrics say it: hardly two servers have the same
-    std::map<std::string, HeldAlert> alerts; ///< by fingerprint
+    /// The metric process_start_time_seconds. It identifies the process, because two servers rarely share a value.
+    double start = 0;
+    std::map<std::string, HeldAlert> alerts; ///< Keyed by fingerprint.
     WatchedPrometheus prometheus;
     WatchedAlertmanager alertmanager;
-    std::map<Topic, std::string> unread; ///< at the last look, with the reason
-    std::set<Topic> everRead; ///< at any look: only these can be compared with the next one
+    std::map<Topic, std::string> unread; ///< The topics that the last poll could not read, with the reason.
+    std::set<Topic> everRead; ///< The topics that any poll has read. Only these can be compared with the next poll.
 
+    /// Returns whether the last poll read `topic`.
     bool knows(Topic topic) const { return isUp && !unread.contains(topic); }
     std::size_t firing() const;
-    std::string troubleText() const; ///< "does not answer: connection refused"
+    std::string troubleText() const; ///< Returns `error` for display: "does not answer: connection refused".
 };
 
-/// What a server of this kind is asked again and again.
+/// Returns the paths to request from a watched server of this kind in each poll.
 std::vector<std::string> watchedPaths(deploy::Kind kind);
 
+/// Returns the state `before`, updated with the responses in `server`.
 WatchedServer readServer(const SeenServer& server, WatchedServer before);
 
 } // namespace halab::running

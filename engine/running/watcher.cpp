@@ -13,7 +13,7 @@ namespace halab::running {
 
 namespace watcher_detail {
 
-/// Appends a list whose events count within it alone.
+/// Appends `more` to `events`. Its IDs and causes are local to it, so they are shifted past those of `events`.
 void append(std::vector<Event>& all, std::vector<Event> more)
 {
     EventId before = 0;
@@ -26,7 +26,8 @@ void append(std::vector<Event>& all, std::vector<Event> more)
     std::ranges::move(more, std::back_inserter(all));
 }
 
-/// "alertmanager-main-0" for the server "alertmanager-main-0.alertmanager-operated:9093".
+/// Returns whether `shortName` is the server's name, or its part before a "." or ":". For example,
+/// "alertmanager-main-0" matches "alertmanager-main-0.alertmanager-operated:9093".
 bool isCalled(const std::string& server, const std::string& word)
 {
     const bool begins = !word.empty() && server.starts_with(word);
@@ -66,7 +67,8 @@ std::string Watcher::ownerOf(const explain::Origin& origin, const std::string& l
     return members.size() == 1 ? members.front() : words.front();
 }
 
-/// A log can tell of a start before the server answers again, and says itself when it was.
+/// Returns whether `event` is a server start that a log has already reported. A log can show a start, with its exact
+/// time, before the server responds again.
 bool Watcher::isStartTold(const Event& event, const Look& before) const
 {
     const auto logged = m_startsLogged.find(event.node);
@@ -74,7 +76,8 @@ bool Watcher::isStartTold(const Event& event, const Look& before) const
         logged->second > before.servers.at(event.node).startedAt;
 }
 
-/// Where several routes have groups with these labels, nobody knows which one is meant.
+/// Returns the receiver of the group, or an empty string if it is unknown or several receivers have a group with these
+/// labels.
 std::string Watcher::receiverOf(const std::string& group) const
 {
     std::string out;

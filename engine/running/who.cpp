@@ -6,7 +6,7 @@ namespace halab::running {
 
 namespace who_detail {
 
-constexpr std::size_t lettersShown = 8; ///< of a name that nobody knows
+constexpr std::size_t lettersShown = 8; ///< How many characters of an unknown gossip name are shown.
 
 std::string hostOf(const std::string& address)
 {
@@ -14,7 +14,7 @@ std::string hostOf(const std::string& address)
     return parts ? parts->first : address;
 }
 
-/// Every server of a machine has it.
+/// Returns whether `host` is a loopback name, which all servers of a machine share.
 bool isShared(const std::string& host) { return host == "127.0.0.1" || host == "::1" || host == "localhost"; }
 
 std::string placeOf(const Url& url) { return url.host + ":" + std::to_string(url.portOrDefault()); }
@@ -58,14 +58,16 @@ std::string Who::at(const std::string& url) const
         return place->second;
     if (auto name = startedAt(who_detail::placeOf(*parsed)); !name.empty())
         return name;
-    // A pod's own address, where its user comes through a forwarded port. Several on one host share it.
+    // Match by gossip host, which is a pod's own address if the user connects through a forwarded port. Servers on one
+    // host share it.
     const auto isIt = [&](const auto& one) { return one.second == parsed->host; };
     const auto found = std::ranges::find_if(m_hosts, isIt);
     const bool isSure = !who_detail::isShared(parsed->host) && std::ranges::count_if(m_hosts, isIt) == 1;
     return isSure ? found->first : std::string();
 }
 
-/// The server whose process began when the one that is scraped there did: it is the same.
+/// Returns the watched server with the same process start time as the target that is scraped at `hostPort`. Returns an
+/// empty string unless exactly one matches.
 std::string Who::startedAt(const std::string& place) const
 {
     const auto scraped = m_scraped.find(place);

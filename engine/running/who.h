@@ -1,7 +1,7 @@
 #pragma once
 
-// Which server is meant by what the others call it: a peer's name in gossip, the URL to which a Prometheus sends alerts
-// or from which it scrapes. Their user may reach them elsewhere, through forwarded ports or a proxy.
+// Maps the identifiers that servers use for each other (gossip names, Alertmanager URLs and scrape URLs) to the names
+// of the watched servers. The user may reach them at other addresses, through forwarded ports or a proxy.
 
 #include "running/watched_server.h"
 
@@ -12,24 +12,27 @@ namespace halab::running {
 
 class Who {
 public:
-    /// What `server` says of itself. What was known before stays: logs still speak of a member that was restarted.
+    /// Records the identifiers that `server` reports. Earlier ones are retained, because logs still mention the old
+    /// name of a restarted member.
     void learn(const SeenServer& server, const WatchedServer& facts);
-    /// For people: the server's name; of somebody else's the host of the gossip address, or the first letters.
+    /// Returns the name of the watched server with this gossip name. For another peer, returns its gossip address if
+    /// known, or else the start of `gossipName`.
     std::string peer(const std::string& nameInGossip) const;
-    /// Of a URL; empty for somebody who is not watched.
+    /// Returns the name of the watched server at `url`, or an empty string if there is none.
     std::string at(const std::string& url) const;
-    /// What the picture calls the targets of a job: as the job, unless a server is called so.
+    /// Returns the node name for a job's targets in the topology view: `name`, prefixed with "job " if a server has the
+    /// same name.
     std::string job(const std::string& name) const;
 
 private:
     std::string startedAt(const std::string& place) const;
 
-    std::map<std::string, std::string> m_members; ///< server by its name in gossip
-    std::map<std::string, std::string> m_addresses; ///< gossip address by name in gossip
-    std::map<std::string, std::string> m_places; ///< server by host and port
-    std::map<std::string, std::string> m_hosts; ///< the gossip address without its port, by server
-    std::map<std::string, double> m_starts; ///< of processes, by server
-    std::map<std::string, double> m_scraped; ///< the same by host and port, as a Prometheus has scraped it
+    std::map<std::string, std::string> m_members;
+    std::map<std::string, std::string> m_addresses;
+    std::map<std::string, std::string> m_places;
+    std::map<std::string, std::string> m_hosts;
+    std::map<std::string, double> m_starts; ///< The process_start_time_seconds that each server reports itself.
+    std::map<std::string, double> m_scraped; ///< The process_start_time_seconds that a Prometheus has scraped.
 };
 
 } // namespace halab::running

@@ -1,4 +1,4 @@
-// What a server says of its own state.
+// Live rules about the availability and the reported health of individual servers.
 
 #include "base/words.h"
 #include "running/rules/live_rule.h"
@@ -39,7 +39,7 @@ void lookForFailedSaves(const Cluster& cluster, Report& report)
             filled(Words::tr("%1 could not save its silences or its notification log: %2 attempts failed since it "
                              "started."),
                 {member.name(), shareText(*saves)}));
-        if (saves->failed < saves->all) // it may be over
+        if (saves->failed < saves->all) // The problem may have ended.
             finding.severity = Severity::Warning;
     }
 }

@@ -1,4 +1,4 @@
-// The way of an alert: from every Prometheus to every Alertmanager, and from there to a person.
+// Live rules about alert delivery: from every Prometheus to every Alertmanager, and from there to the receivers.
 
 #include "base/words.h"
 #include "check/families.h"
@@ -16,14 +16,16 @@ using deploy::lint::Severity;
 
 namespace delivery_detail {
 
-/// One failure in a long time is no fault; of few notifications each counts.
+/// Returns whether at least 1% of the notifications failed. This tolerates a rare failure among many, but none among
+/// few.
 bool areLost(const Notifications& notifications)
 {
     constexpr double share = 0.01;
     return notifications.failed > 0 && notifications.failed >= notifications.begun * share;
 }
 
-/// A starting Prometheus drops what fires before it has found its Alertmanagers: each alert as often as it sends it.
+/// Returns whether `dropped` is more than a startup explains. Until it has discovered its Alertmanagers, Prometheus
+/// drops each firing alert once per send.
 bool isMoreThanAtItsStart(const PrometheusFacts& facts, double dropped)
 {
     constexpr double share = 0.01;
@@ -35,14 +37,16 @@ bool isMoreThanAtItsStart(const PrometheusFacts& facts, double dropped)
         dropped >= sent * share;
 }
 
-/// Of the Alertmanager that has missed the fewest.
+/// Returns the drop count of the Alertmanager that missed the fewest alerts, or 0 if drops are not counted per
+/// Alertmanager.
 double droppedForEach(const PrometheusFacts& facts)
 {
     const auto fewest = std::ranges::min_element(facts.requests, {}, [](const auto& one) { return one.second.failed; });
     return facts.isCountedForEach && fewest != facts.requests.end() ? fewest->second.failed : 0;
 }
 
-/// Its discovery finds nobody. Since 3.10 it does not count what it drops then.
+/// Returns whether the service discovery of a Prometheus finds no Alertmanager after startup. Since 3.10, the resulting
+/// drops are not counted.
 bool hasFoundNobody(const Member& member)
 {
     const auto& facts = *member.facts.prometheus;
@@ -52,7 +56,7 @@ bool hasFoundNobody(const Member& member)
         !isFresh(member, discoveryTime) && setup && std::ranges::any_of(setup->alertmanagers, asksSomebody);
 }
 
-/// Whether the Alertmanagers' own counters are a finding.
+/// Returns whether an Alertmanager's own counters already cause a finding for `integration`.
 bool isReported(const Cluster& cluster, const std::string& integration)
 {
     return std::ranges::any_of(cluster.alertmanagers, [&](const Member& member) {
@@ -63,10 +67,11 @@ bool isReported(const Cluster& cluster, const std::string& integration)
     });
 }
 
-/// Counters since a start long ago hide what a Prometheus has recorded of the last minutes.
+/// Reports failed notification attempts that a Prometheus recorded in the last 10 minutes. The totals of a long-running
+/// Alertmanager hide them.
 void lookForRecentFailures(const Cluster& cluster, Report& report)
 {
-    constexpr double few = 1.5; // increase() extrapolates: more than one
+    constexpr double few = 1.5; // Means more than one failure, allowing for the extrapolation of increase().
     for (const Member& member : cluster.prometheus)
         for (const RecentFailures& one : member.facts.prometheus->recentFailures)
             if (one.count > few && !isReported(cluster, one.integration)) {
@@ -96,7 +101,7 @@ void lookForFailedNotifications(const Cluster& cluster, Report& report)
 
 void lookForFailingReceivers(const Cluster& cluster, Report& report)
 {
-    for (const Failing wanted : {Failing::Yes, Failing::Perhaps}) // the first finding at a server stays
+    for (const Failing wanted : {Failing::Yes, Failing::Perhaps}) // Only the first finding per server is retained.
         for (const Member& member : cluster.alertmanagers)
             for (const auto& [integration, count] : member.facts.alertmanager->notifications) {
                 if (failingOf(*member.facts.alertmanager, integration) != wanted)
@@ -134,7 +139,8 @@ void lookForDroppedAlerts(const Cluster& cluster, Report& report)
             report.add(member.page(),
                 filled(Words::tr("The service discovery of %1 finds no Alertmanager, so it drops every alert."),
                     {member.name()}));
-        else if (isMoreThanAtItsStart(facts, facts.dropped)) // how many it had at its start shows in its rules
+        // Startup drops are estimated from the alerts of its rules.
+        else if (isMoreThanAtItsStart(facts, facts.dropped))
             report
                 .add(member.page(),
                     filled(Words::tr("%1 dropped alerts %2 times since it started, because no Alertmanager took them."),
@@ -162,7 +168,7 @@ void lookForNotTold(const Cluster& cluster, Report& report)
         const auto isMissing = [&](const Member& one) {
             return std::ranges::find(told, one.seen->address.text()) == told.end();
         };
-        // By another name or a forwarded port it may be one that is told.
+        // An Alertmanager that seems to be missing may receive alerts under another name or port.
         const auto missing = std::ranges::count_if(cluster.alertmanagers, isMissing);
         const auto first = std::ranges::find_if(cluster.alertmanagers, isMissing);
         const bool isClear = missing + static_cast<std::ptrdiff_t>(told.size()) == static_cast<std::ptrdiff_t>(members);

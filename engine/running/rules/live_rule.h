@@ -1,7 +1,7 @@
 #pragma once
 
-// Rules that need a running cluster: they compare what its servers say of themselves. Each has its texts as a rule of
-// the linter, some share those of one that looks for the same in files, and its findings are the linter's.
+// Live rules check and compare the state that the servers of a running cluster report. Each is described by a linter
+// rule, which some share with the equivalent check of files, and produces ordinary linter findings.
 
 #include "check/rule.h"
 #include "running/facts.h"
@@ -13,26 +13,29 @@
 
 namespace halab::running {
 
+/// A server that responded, with the data that the live rules inspect.
 struct Member {
     const SeenServer* seen;
     Facts facts;
-    const deploy::Server* server; ///< the same in the deployment
+    const deploy::Server* server; ///< The corresponding server of the deployment.
 
     const std::string& name() const { return seen->name; }
-    /// A page of it, for people: "/rules"; empty = the server itself.
+    /// Returns one of the server's web pages, such as "/rules", as a finding location. An empty path stands for the
+    /// server itself.
     deploy::Place page(const std::string& path = {}) const { return {.file = seen->address.text() + path}; }
 };
 
-/// All that were asked, those that answered with what they said.
+/// The input of the live rules: all queried servers, and the facts of those that responded.
 struct Cluster {
-    /// `reading` is that of `seen`.
+    /// `input` must have been built from `observed`.
     Cluster(const Observation& seen, const deploy::Reading& reading);
 
     const Observation& observation;
     deploy::lint::View view;
-    std::vector<Member> prometheus, alertmanagers; ///< that answered
+    std::vector<Member> prometheus, alertmanagers; ///< Only the servers that responded.
 };
 
+/// Pairs a rule's ID, severity and texts with the function that evaluates it on a running cluster.
 struct LiveRule {
     const deploy::lint::Rule& texts;
     void (*look)(const Cluster& cluster, deploy::lint::Report& report);
@@ -40,42 +43,44 @@ struct LiveRule {
 
 std::span<const LiveRule> liveRules();
 
-inline constexpr Duration gossipTime = std::chrono::seconds{10}; ///< by then all members have heard of a change
-inline constexpr Duration discoveryTime = std::chrono::seconds{15}; ///< from a start until all targets are found
+/// The time within which a change reaches all members.
+inline constexpr Duration gossipTime = std::chrono::seconds{10};
+/// The time that Prometheus needs after a start to discover all targets.
+inline constexpr Duration discoveryTime = std::chrono::seconds{15};
 inline constexpr Duration usualResendDelay = std::chrono::minutes{1};
-/// So long a Prometheus waits before it sends an alert again.
+/// Returns how long a Prometheus waits before it resends an alert (--rules.alert.resend-delay).
 Duration resendDelayOf(const PrometheusFacts& facts);
-/// By then every Prometheus has sent an alert again that fires.
+/// Returns the time within which every Prometheus has resent each firing alert.
 Duration resendTime(const Cluster& cluster);
-/// The time on a server's own clock when it was asked.
+/// Returns the estimated time on the server's own clock when it was polled.
 Time nowOf(const Member& member);
-/// Whether it was started so recently that alerts may still be missing.
+/// Returns whether the server started less than `period` ago, so that its state may still be incomplete.
 bool isFresh(const Member& member, Duration patience);
 
-/// "17"
+/// Formats a counter value without decimals: "17".
 std::string countText(double count);
-/// "3 of 17"
+/// Formats the failed and total attempts: "3 of 17".
 std::string shareText(const Count& count);
 
-// answers.cpp: who cannot be asked, and who runs on with an old configuration
+// server_health.cpp: unavailable servers, and failed reloads, rules and saves.
 extern const deploy::lint::Rule cannotBeAsked, serverNamedTwice, reloadFailed, ruleFails, cannotSave;
 void lookForDoubles(const Cluster& cluster, deploy::lint::Report& report);
 void lookForFailedSaves(const Cluster& cluster, deploy::lint::Report& report);
 void lookForSilentServers(const Cluster& cluster, deploy::lint::Report& report);
 void lookForFailedReloads(const Cluster& cluster, deploy::lint::Report& report);
 void lookForFailingRules(const Cluster& cluster, deploy::lint::Report& report);
-// members.cpp: Alertmanagers that should know the same
+// members.cpp: state that all Alertmanagers of a cluster should share.
 extern const deploy::lint::Rule silencesDiffer, notificationLogsDiffer, alertOnOneAlertmanager;
 void lookForMembersApart(const Cluster& cluster, deploy::lint::Report& report);
 void lookForGossipWithoutUdp(const Cluster& cluster, deploy::lint::Report& report);
 void lookForOtherSilences(const Cluster& cluster, deploy::lint::Report& report);
 void lookForOtherLogs(const Cluster& cluster, deploy::lint::Report& report);
 void lookForLoneAlerts(const Cluster& cluster, deploy::lint::Report& report);
-// programs.cpp: what should be the same on all machines
+// programs.cpp: releases and clocks, which should agree on all servers.
 extern const deploy::lint::Rule releasesDiffer, clocksDiffer;
 void lookForOtherReleases(const Cluster& cluster, deploy::lint::Report& report);
 void lookForOtherClocks(const Cluster& cluster, deploy::lint::Report& report);
-// delivery.cpp: the way of an alert to a person
+// delivery.cpp: the path of an alert from Prometheus to a receiver.
 extern const deploy::lint::Rule notificationsFail, receiverFails, alertmanagerNotReached, alertsDropped, heartbeatLost;
 void lookForFailingReceivers(const Cluster& cluster, deploy::lint::Report& report);
 void lookForFailedNotifications(const Cluster& cluster, deploy::lint::Report& report);
@@ -83,10 +88,10 @@ void lookForUnreached(const Cluster& cluster, deploy::lint::Report& report);
 void lookForDroppedAlerts(const Cluster& cluster, deploy::lint::Report& report);
 void lookForNotTold(const Cluster& cluster, deploy::lint::Report& report);
 void lookForLostHeartbeat(const Cluster& cluster, deploy::lint::Report& report);
-// muting.cpp: silences and inhibitions that leave nothing to notify
+// muting.cpp: silences and inhibitions that mute all alerts.
 extern const deploy::lint::Rule everythingMuted;
 void lookForEverythingMuted(const Cluster& cluster, deploy::lint::Report& report);
-// scraping.cpp: what the servers of a pair find
+// scraping.cpp: targets that differ between Prometheus replicas.
 extern const deploy::lint::Rule targetsDiffer;
 void lookForOtherTargets(const Cluster& cluster, deploy::lint::Report& report);
 

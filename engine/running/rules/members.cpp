@@ -1,4 +1,4 @@
-// What the Alertmanagers of one cluster should all know.
+// Live rules about gossip connectivity, and the state that all Alertmanagers of a cluster should share.
 
 #include "base/words.h"
 #include "check/families.h"
@@ -16,7 +16,7 @@ using deploy::lint::Severity;
 
 namespace members_detail {
 
-/// Calls `use` with each two members, in both orders.
+/// Calls `visitor` with each pair of different Alertmanagers, in both orders.
 template <class Use> void eachTwo(const Cluster& cluster, Use use)
 {
     for (const Member& a : cluster.alertmanagers)
@@ -25,6 +25,7 @@ template <class Use> void eachTwo(const Cluster& cluster, Use use)
                 use(a, b);
 }
 
+/// Returns whether `a` lists `b` as another member of its cluster.
 bool sees(const Member& a, const Member& b)
 {
     const auto& peers = a.facts.alertmanager->peers;
@@ -38,7 +39,7 @@ bool missesPeers(const Member& member)
     return gossip && gossip->failedPeers > 0;
 }
 
-/// Where it has peers already, the list of them is not the cure.
+/// Replaces the finding's advice if the member has peers that it cannot join, because adding peers would not help.
 void adviseOnPeers(const Member& member, deploy::lint::Finding& finding)
 {
     if (missesPeers(member))
@@ -47,7 +48,8 @@ void adviseOnPeers(const Member& member, deploy::lint::Finding& finding)
                                 "log says why a join fails.");
 }
 
-/// The only one that was asked has no other to be compared with.
+/// Handles the case that only one Alertmanager was queried: reports it if it is alone in its cluster and has failed
+/// peers.
 void lookForLoneMember(const Cluster& cluster, Report& report)
 {
     if (cluster.alertmanagers.size() != 1 || !silentAlertmanagers(cluster.observation).empty())
@@ -72,7 +74,7 @@ void lookForMembersApart(const Cluster& cluster, Report& report)
     eachTwo(cluster, [&](const Member& a, const Member& b) {
         const auto& status = a.facts.alertmanager->clusterStatus;
         if (!a.seen->program.empty() || !b.seen->program.empty())
-            return; // its replicas do not gossip as Alertmanagers do
+            return; // The replicas of other programs do not use Alertmanager's gossip.
         if (status == "disabled")
             report.add(a.page("/#/status"),
                 filled(Words::tr("Gossip is switched off on %1, so notifications arrive twice."), {a.name()}));
@@ -96,7 +98,7 @@ void lookForGossipWithoutUdp(const Cluster& cluster, Report& report)
                              "updates and received %4. Without UDP, notifications arrive twice."),
                 {member.name(), countText(std::chrono::duration<double>(gossip.unanswered).count()),
                     countText(gossip.updatesSent), countText(gossip.updatesReceived)}));
-        if (gossip.pings > 0) // some seconds may be a short trouble of the network
+        if (gossip.pings > 0) // UDP has worked before, so this may be a brief network problem.
             finding.severity = Severity::Warning;
     }
 }
@@ -124,7 +126,7 @@ void lookForOtherSilences(const Cluster& cluster, Report& report)
 void lookForOtherLogs(const Cluster& cluster, Report& report)
 {
     using namespace members_detail;
-    constexpr double least = 200, share = 2; // bytes; members write their logs at different moments
+    constexpr double least = 200, share = 2; // Members write their snapshots at different times.
     eachTwo(cluster, [&](const Member& a, const Member& b) {
         const double its = a.facts.alertmanager->logBytes, others = b.facts.alertmanager->logBytes;
         if (others == 0 || its < least || its < others * share)

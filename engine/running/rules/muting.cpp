@@ -1,4 +1,5 @@
-// Silences and inhibitions that mute all alerts that the rules can make, or all that are urgent.
+// The live rule that detects silences and inhibitions that mute all alerts that the rules can produce, or all urgent
+// ones.
 
 #include "alertmanager/config/matcher_utf8.h"
 #include "base/ascii.h"
@@ -25,10 +26,12 @@ namespace muting_detail {
 using model::Labels, model::Matcher;
 using Matchers = std::vector<Matcher>;
 
-constexpr Duration maintenance = std::chrono::hours{24}; ///< a silence that lasts longer was probably forgotten
-constexpr char anyValue[] = "{{?}}"; ///< of a label that is there, with a value that no rule fixes
+constexpr Duration maintenance = std::chrono::hours{24}; ///< A silence that lasts longer was probably forgotten.
+/// Placeholder for a label that is present, but whose value the rule does not determine.
+constexpr char anyValue[] = "{{?}}";
 
-/// The labels that every alert of a rule has when it arrives; nothing for one that is dropped.
+/// Returns the labels that every alert of the rule has when it reaches Alertmanager, or std::nullopt if relabelling
+/// drops it.
 std::optional<Labels> labelsOf(const deploy::Server& server, const deploy::AlertRule& alert)
 {
     auto all = deploy::lint::externalLabelsOf(server).value_or(std::map<std::string, std::string>());
@@ -41,10 +44,10 @@ std::optional<Labels> labelsOf(const deploy::Server& server, const deploy::Alert
     return prometheus::relabel(out, server.prometheus->alertRelabelling) ? std::optional(out) : std::nullopt;
 }
 
-/// The alerts that may come, by their rules.
+/// The label sets of the alerts that the cluster's rules can produce, except for heartbeats.
 struct Expected {
     std::vector<Labels> alerts;
-    bool isWhole = true; ///< false: there may be other rules
+    bool isWhole = true; ///< If false, there may be other rules.
 };
 
 Expected expectedOf(const Cluster& cluster)
@@ -66,7 +69,8 @@ Expected expectedOf(const Cluster& cluster)
     return out;
 }
 
-/// Whether it matches whatever the rule leaves open. Who names an alert means that one, even if there is no other.
+/// Returns whether `matcher` matches for all label values that the rule leaves open. A matcher for a specific alert
+/// name never counts, because it targets that alert even if there is no other.
 bool surelyMatches(const Matcher& matcher, const Labels& alert)
 {
     const auto value = alert.get(matcher.name());
@@ -84,7 +88,8 @@ bool surelyMatch(const Matchers& matchers, const Labels& alert)
     return std::ranges::all_of(matchers, [&](const Matcher& one) { return surelyMatches(one, alert); });
 }
 
-/// "the alerts of all rules"; empty where something urgent gets through.
+/// Returns a phrase such as "the alerts of all rules" if all alerts or all urgent alerts are muted. Otherwise returns
+/// an empty string.
 std::string mutedOf(const Expected& expected, const std::function<bool(const Labels&)>& isMuted)
 {
     if (expected.isWhole && std::ranges::all_of(expected.alerts, isMuted))
@@ -101,6 +106,7 @@ std::string mutedOf(const Expected& expected, const std::function<bool(const Lab
     return {};
 }
 
+/// Reports the active silences that mute all alerts or all urgent ones. `handled` prevents duplicate findings.
 void lookAtSilences(const Member& member, const Expected& expected, std::set<std::string>& told, Report& report)
 {
     for (const auto& [id, silence] : *member.facts.alertmanager->silences) {
@@ -118,7 +124,7 @@ void lookAtSilences(const Member& member, const Expected& expected, std::set<std
     }
 }
 
-/// `side` is "source" or "target". Nothing if one of them is not understood.
+/// Returns the matchers of one side of an inhibit rule, "source" or "target". Returns std::nullopt if any is invalid.
 std::optional<Matchers> matchersOf(const yaml::Node& rule, const std::string& side)
 {
     using deploy::memberOf;
@@ -144,6 +150,7 @@ struct Inhibition {
     Matchers source, target;
     std::vector<std::string> equal;
 
+    /// Returns whether the source alert `firing` inhibits `alert`, whatever its unknown label values are.
     bool surelyMutes(const Labels& firing, const Labels& alert) const
     {
         const auto agrees = [&](const std::string& name) {
@@ -170,6 +177,7 @@ std::vector<Inhibition> inhibitionsOf(const Member& member)
     return out;
 }
 
+/// Reports the alerts that inhibit all alerts or all urgent ones. `handled` prevents duplicate findings.
 void lookAtInhibitions(const Member& member, const Expected& expected, std::set<std::string>& told, Report& report)
 {
     for (const Inhibition& rule : inhibitionsOf(member))
@@ -194,7 +202,7 @@ void lookForEverythingMuted(const Cluster& cluster, Report& report)
 {
     using namespace muting_detail;
     const Expected expected = expectedOf(cluster);
-    std::set<std::string> told; // each member of a cluster has the same
+    std::set<std::string> told; // All members have the same silences and alerts, so each is reported once.
     for (const Member& member : cluster.alertmanagers) {
         if (member.facts.alertmanager->silences)
             lookAtSilences(member, expected, told, report);

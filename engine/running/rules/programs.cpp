@@ -1,4 +1,4 @@
-// Programs and machines that should be alike.
+// Live rules that compare the releases and the clocks of the servers.
 
 #include "base/durations.h"
 #include "base/words.h"
@@ -12,7 +12,7 @@ using deploy::lint::Severity;
 
 namespace programs_detail {
 
-/// "2.53.3" of "2.53.3+ds1": who has built it does not matter.
+/// Returns the release without the packager's suffix: "2.53.3" for "2.53.3+ds1".
 std::string numberOf(const Member& member)
 {
     const auto& release = member.seen->release;
@@ -52,7 +52,7 @@ void lookForOtherClocks(const Cluster& cluster, Report& report)
             report.add(a->page(),
                 filled(Words::tr("The clock of %1 is at least %2 ahead of the clock of %3."),
                     {a->name(), formatDuration(std::chrono::floor<std::chrono::seconds>(ahead)), b->name()}));
-            return; // the others follow from it, or are found when this one is right
+            return; // Other differences have the same cause, or are found once this one is fixed.
         }
 }
 

@@ -1,4 +1,5 @@
-// The servers of a pair have the same jobs. What they find and reach there may differ all the same.
+// The live rule that compares the targets of Prometheus replicas. Even with the same jobs, they may discover or reach
+// different ones.
 
 #include "base/url.h"
 #include "base/words.h"
@@ -21,14 +22,15 @@ struct Difference {
     std::string message;
 };
 
-/// Each server means its own machine by it.
+/// Returns whether the target has a loopback address, which means a different machine on each server.
 bool isOwnMachine(const TargetFact& target)
 {
     const auto url = parseUrl(target.url);
     return url && (url->host == "localhost" || url->host == "127.0.0.1" || url->host == "::1");
 }
 
-/// Targets that are written down are compared with the configurations, which may name the server itself there.
+/// Returns whether the job uses, or may use, service discovery. Static targets are left to the comparison of the
+/// configurations, in which each server may list itself.
 bool asksDiscovery(const Member& member, const std::string& job)
 {
     const auto& setup = member.server->prometheus;
@@ -38,7 +40,8 @@ bool asksDiscovery(const Member& member, const std::string& job)
     return found == setup->jobs.end() ? !setup->areJobsKnown : !found->targets.discovered.empty();
 }
 
-/// What `b` lacks of the targets that `a` has in a job.
+/// Describes the first target of `job` that `a` discovers or reaches but `b` does not. Returns std::nullopt if there is
+/// none.
 std::optional<Difference> differenceIn(const std::string& job, const Member& a, const Member& b)
 {
     const auto& its = a.facts.prometheus->targets.at(job);
@@ -66,13 +69,14 @@ std::optional<Difference> differenceIn(const std::string& job, const Member& a, 
     return std::nullopt;
 }
 
+/// Returns whether the server's targets were read, and it is not still waiting for its first discovery.
 bool hasTargets(const Member& member)
 {
     const auto& facts = *member.facts.prometheus;
     return facts.areTargetsKnown && !(facts.targets.empty() && isFresh(member, discoveryTime));
 }
 
-/// The worst of what a server lacks, compared with its replicas.
+/// Returns the most severe case in which `member` misses targets of its replicas, or std::nullopt if there is none.
 std::optional<Difference> lackOf(const Member& member, const Cluster& cluster)
 {
     std::optional<Difference> out;
