@@ -1,7 +1,7 @@
 #pragma once
 
-// A situation that travels behind the # of an address: a lab, a seed, and what was done in it. Whoever plays that in
-// the simulated world has the same run. docs/links.md describes the format.
+// The content of a share link, which is encoded in a URL fragment: a lab, a seed and the actions performed in it.
+// Replaying it in the simulated world reproduces the same run. docs/links.md describes the format.
 
 #include "drill/report.h"
 #include "lab/journal/journal.h"
@@ -14,31 +14,37 @@
 namespace halab::links {
 
 enum class Kind {
-    Step, ///< of an exercise; the lab plays the steps before it
-    Cluster, ///< of one's own, from its start
-    Moment, ///< of a simulated run
-    Finding, ///< of a drill: its whole run
+    Step, ///< A step of an exercise. The lab solves the steps before it.
+    Cluster, ///< A custom cluster, from its start.
+    Moment, ///< A point in time of a simulated run.
+    Finding, ///< A drill finding, with its complete run.
 };
 
-using Files = std::map<std::string, std::string>; ///< as RecordedLab::files: "lab.yaml", "../../conf/rules.yml"
+/// Maps paths to contents, like RecordedLab::files. Paths look like "lab.yaml" or "../../conf/rules.yml".
+using Files = std::map<std::string, std::string>;
 
 struct Link {
     Kind kind = Kind::Step;
-    Files files = {}; ///< none: the exercise of HA Lab that the journal names
+    Files files = {}; ///< If empty, the link refers to the built-in exercise that the journal names.
     lab::journal::Journal journal = {};
-    std::string step = {}; ///< the id, of Kind::Step
-    lab::journal::Place until = {}; ///< of the other kinds
-    std::uint64_t digest = 0; ///< of the trace up to there, where the link was made
-    lab::drill::Finding finding = {}; ///< only its headline and its story. Nothing shows that they are true
+    std::string step = {}; ///< Only used by ShareLinkKind::Step.
+    lab::journal::Place until = {}; ///< The position at which the replay stops. Not used by ShareLinkKind::Step.
+    std::uint64_t digest = 0; ///< The digest of the trace at the end of the replay, as computed by the link's creator.
+    /// Only the headline and the story are set. They come from the link's creator, and are not verified.
+    lab::drill::Finding finding = {};
 };
 
-inline constexpr std::size_t lettersMax = 32'000; ///< of a link; a longer one is passed on as a file
+inline constexpr std::size_t lettersMax = 32'000; ///< In characters. A longer link is shared as a file.
+/// Limit on the characters of a link that is shared as a file.
 inline constexpr std::size_t fileLettersMax = 500'000;
 inline constexpr std::size_t unpackedMax = 8UL * 1024 * 1024;
 inline constexpr std::size_t filesMax = 200, pathBytesMax = 200, nodesMax = 60, entriesMax = 50'000;
+/// Limits on the lines of a finding's story, and on the size of each of its texts.
 inline constexpr std::size_t storyLinesMax = 100, sentenceBytesMax = 1000;
+/// Limit on the trace events of a replay.
 inline constexpr std::uint64_t eventsMax = 2'000'000;
+/// Limit on the simulated time of a replay.
 inline constexpr std::chrono::hours labTimeMax{6};
-inline constexpr std::chrono::seconds workMax{60}; ///< that the machine computes to reach the link's moment
+inline constexpr std::chrono::seconds workMax{60}; ///< Limit on the real time that a replay may take.
 
 } // namespace halab::links

@@ -14,7 +14,7 @@ namespace halab::links {
 
 namespace link_lab_detail {
 
-/// It stands in the path of the lab's folder, and so stays with every copy of its options.
+/// Marks a lab that came from a link. As part of the lab's path, it survives every copy of the session options.
 constexpr char linkFolder[] = "/halab-link";
 
 lab::journal::Journal journalFor(const std::string& id, const std::string& timing, std::uint64_t seed)
@@ -79,7 +79,7 @@ Link stepDraft(const lab::RecordedLab& lab, std::uint64_t seed, const std::strin
 
 Link clusterDraft(const std::string& id, const Files& files, std::uint64_t seed)
 {
-    constexpr std::chrono::seconds started{1}; // its nodes have read their files, and the digest says how
+    constexpr std::chrono::seconds started{1}; // By then the nodes have loaded their files, so the digest covers that.
     return {.kind = Kind::Cluster,
         .files = files,
         .journal = link_lab_detail::journalFor(id, {}, seed),

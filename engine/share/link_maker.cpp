@@ -14,6 +14,7 @@ namespace halab::links {
 
 namespace link_maker_detail {
 
+/// Returns whether the draft contains all files of the built-in exercise of the same name, unmodified.
 bool isOurs(const Link& draft, const std::string& labsFolder)
 {
     auto ours = labOf({.journal = {.lab = draft.journal.lab, .timing = draft.journal.timing}}, labsFolder);
@@ -92,7 +93,7 @@ Status LinkMaker::begin()
             .publishedText = std::move(published)});
     HALAB_TRY(link_maker_detail::redactLink(link, redactor));
     m_made.removed = redactor.removals();
-    auto read = readLink(fragmentOf(link)); // what is played is what arrives, and it keeps the bounds
+    auto read = readLink(fragmentOf(link)); // Replay exactly what the recipient decodes. This also enforces the limits.
     HALAB_TRY(read);
     read->until.event = link.until.event;
     link = std::move(*read);
@@ -100,7 +101,8 @@ Status LinkMaker::begin()
     return {};
 }
 
-/// The link gets the places of this run. It needs no numbers of events: the digest says more.
+/// Copies the journal positions and the digest of a replay into the link. Event numbers are dropped, because the digest
+/// is the stronger check.
 void LinkMaker::take(const Arrival& arrival)
 {
     auto& link = m_made.link;
@@ -121,7 +123,8 @@ void LinkMaker::take(const Arrival& arrival)
     link.journal.entries = std::move(entries);
 }
 
-/// Most entries are the window's looks at the nodes. They go where the trace is the same without them.
+/// Starts a second replay without the read-only entries, or returns false if there are none. Most entries are the GUI's
+/// polls of the nodes, and are dropped if the trace is the same without them.
 bool LinkMaker::tryWithoutLooks()
 {
     auto shorter = m_made.link;

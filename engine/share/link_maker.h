@@ -1,6 +1,6 @@
 #pragma once
 
-// Makes a link of a draft (link_lab.h): removes the secrets, and plays what is left, as whoever opens it will.
+// Turns a draft (link_lab.h) into a share link: redacts its secrets, and replays the result as the recipient will.
 
 #include "share/link_player.h"
 
@@ -13,20 +13,22 @@ namespace halab::links {
 
 struct MadeLink {
     Link link;
+    /// The encoded link, which follows the "#" of the URL.
     std::string fragment = {};
-    std::string title = {}; ///< of its lab
-    std::vector<std::string> removed = {}; ///< a line each, without the secrets
-    bool departs = false; ///< its run was seen to go another way than that of the draft
+    std::string title = {}; ///< The title of the lab.
+    std::vector<std::string> removed = {}; ///< A line for each redaction. The lines contain no secrets.
+    bool departs = false; ///< True if the replay was seen to differ from the draft's original run.
 };
 
-/// It belongs to the thread that calls advance() first.
+/// Creates a link incrementally. It must only be used on the thread that first calls advance().
 class LinkMaker {
 public:
-    /// An exercise that is in `labsFolder` as it is in the draft goes by its name.
+    /// If the draft is an unmodified exercise of `labsFolder`, the link names it instead of embedding its files.
     LinkMaker(Link draft, std::string labsFolder);
 
-    /// As LinkPlayer::advance().
+    /// Works for one short time slice. Returns std::nullopt if more calls are needed, otherwise the link or an error.
     std::optional<Result<MadeLink>> advance();
+    /// Returns the progress from 0 to 1.
     double done() const;
 
 private:
@@ -40,7 +42,7 @@ private:
     bool m_isSecondRun = false;
 };
 
-/// A request that only reads, or its end.
+/// Returns whether the entry is a GET request or the cancellation of a request.
 bool isLook(const lab::journal::Entry& entry);
 
 } // namespace halab::links

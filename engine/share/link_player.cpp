@@ -13,10 +13,12 @@ namespace halab::links {
 
 namespace link_player_detail {
 
+/// The real time for which one call of LinkPlayer::advance() works.
 constexpr std::chrono::milliseconds piece{80};
-constexpr int stepsAtOnce = 20; ///< of the world, between two looks at the bounds: lab time need not pass meanwhile
+/// Simulation steps between two checks of the limits. Steps are counted because lab time may not advance.
+constexpr int stepsAtOnce = 20;
 
-/// The steps before this one, as done. None where the exercise has lost it.
+/// Returns a saved run in which all steps before `id` are solved. It is empty if the exercise no longer has that step.
 lab::SavedRun stepsBefore(const lab::Exercise& exercise, const std::string& id)
 {
     lab::SavedRun out;
@@ -113,7 +115,8 @@ Result<bool> LinkPlayer::goOn()
     return false;
 }
 
-/// Some steps towards a place. A run with fewer steps is there when all is done that is due by that time.
+/// Runs one batch of steps towards `position`, and returns whether it is reached. A replay with fewer steps than the
+/// original reaches it once nothing more is due by that time.
 bool LinkPlayer::passTo(const lab::journal::Place& place)
 {
     auto& world = m_run->world();

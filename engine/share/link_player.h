@@ -1,7 +1,7 @@
 #pragma once
 
-// Plays a link in a simulated world of its own, from files in memory, piece by piece and within the bounds of link.h.
-// Where the lab or the engine has changed since, each action is done at its time all the same.
+// Replays a share link incrementally in its own simulated world, from files in memory and within the limits of link.h.
+// If the lab or the engine has changed since the link was made, each action is still performed at its recorded time.
 
 #include "lab/journal/journaled_session.h"
 #include "lab/recording/recording.h"
@@ -13,28 +13,30 @@
 
 namespace halab::links {
 
-/// Where a link has led.
+/// The state at the end of a link's replay.
 struct Arrival {
     lab::RecordedLab lab;
-    lab::journal::Journal journal; ///< with the places of this run: journal::repeat() brings it back exactly
+    /// Has the positions of this replay, so that replaying the journal reproduces it exactly.
+    lab::journal::Journal journal;
     lab::journal::Place place;
     std::uint64_t digest = 0;
-    std::string recording = {}; ///< of a finding, as the bytes of a file
+    std::string recording = {}; ///< The content of a recording file. Only set for a link to a finding.
 };
 
-/// It belongs to the thread that calls advance() first.
+/// Replays one link. It must only be used on the thread that first calls advance().
 class LinkPlayer {
 public:
-    /// `work`: how long the machine may compute.
+    /// `computeBudget` limits the real time that the replay may take.
     LinkPlayer(Link link, std::string labsFolder, Duration work = workMax);
 
-    /// Computes for some hundredths of a second. The last call has the result; the error is a sentence.
+    /// Replays for about 80 ms. Returns std::nullopt if more calls are needed, otherwise the result or an error with a
+    /// message for the user.
     std::optional<Result<Arrival>> advance();
-    double done() const; ///< from 0 to 1
+    double done() const; ///< Returns the progress from 0 to 1.
 
 private:
     Status open();
-    Result<bool> goOn(); ///< true: it is there
+    Result<bool> goOn(); ///< Runs a few simulation steps. Returns true if the replay is complete.
     bool passTo(const lab::journal::Place& place);
     Result<Arrival> arrive();
 
@@ -43,10 +45,10 @@ private:
     Duration m_workLeft;
     lab::RecordedLab m_lab;
     std::unique_ptr<lab::journal::JournaledSession> m_run;
-    lab::journal::Journal m_done; ///< the link's entries that are done, at the places of this run
+    lab::journal::Journal m_done; ///< The entries that were replayed so far, with their positions in this replay.
 };
 
-/// All pieces of a LinkPlayer or a LinkMaker at once.
+/// Calls advance() on a LinkPlayer or LinkMaker until it finishes, and returns its result.
 template <class Job> auto finished(Job job)
 {
     for (;;)

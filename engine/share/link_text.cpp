@@ -20,10 +20,13 @@ namespace link_text_detail {
 
 constexpr std::string_view mark = "halab", version = "1";
 constexpr std::string_view digits = "0123456789";
-constexpr std::size_t textMax = 4 * fileLettersMax; ///< with what stands around a link and between its letters
-constexpr std::uint64_t stepMax = 1ULL << 52U; ///< stands for Place::endOf(), in a number that JSON holds exactly
+constexpr std::size_t textMax = 4 * fileLettersMax; ///< Allows for text around a link and between its characters.
+/// Represents the step of JournalPosition::endOf() as a number that JSON holds exactly.
+constexpr std::uint64_t stepMax = 1ULL << 52U;
+/// Indexed by ShareLinkKind.
 constexpr std::array<std::string_view, 4> kinds{"step", "cluster", "moment", "finding"};
-/// Base64 in letters and digits alone: each of these signs is a Z, and the letter at its place.
+/// Makes Base64 alphanumeric: each of `escapedCharacters` is written as "Z" plus the character at the same index of
+/// `escapeCodes`.
 constexpr std::string_view signs = "+/Z", signLetters = "abc";
 
 bool isLetterOrDigit(char c) { return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || (c >= '0' && c <= '9'); }
@@ -44,10 +47,11 @@ tl::unexpected<Error> tooLarge(const std::string& what)
     return fail(ErrorKind::Limit, filled(Words::tr("This is too much for a link: %1."), {what}));
 }
 
-/// From the link's version on, in letters, digits and dashes; empty where there is no link.
+/// Finds a link in `input` and returns the text from its version number on, reduced to letters, digits, "-" and "#".
+/// Returns an empty string if there is no link.
 std::string fromVersionOn(std::string_view given)
 {
-    constexpr int encodingsMax = 3; // a scanner of mails puts the address into the query of its own
+    constexpr int encodingsMax = 3; // Mail scanners nest the URL in the query of their own URL.
     std::string text(given.substr(0, textMax));
     std::erase_if(text, [](char c) { return c == '>' || asciiSpace.find(c) != std::string_view::npos; });
     for (int i = 0; i < encodingsMax; ++i)
@@ -96,7 +100,8 @@ void readFinding(lab::recording_lines::FieldReader& head, lab::drill::Finding& o
         head.spoil();
 }
 
-/// In the lab's own folder, or in the folder `conf` that labs share.
+/// Returns whether `path` is a safe relative path within the folder of the lab `id`, or within the shared `conf`
+/// folder.
 bool isInLab(const std::string& path, const std::string& id)
 {
     const auto isOdd = [](char c) { return static_cast<unsigned char>(c) < ' ' || c == '\\'; };
@@ -129,7 +134,7 @@ Status check(const Link& link)
     return {};
 }
 
-/// Two lines of JSON: the head, and the journal.
+/// Parses and validates a decompressed link. It has two lines of JSON: the header and the journal.
 Result<Link> linkOf(std::string_view contents)
 {
     const auto lineEnd = std::min(contents.find('\n'), contents.size());
@@ -248,7 +253,7 @@ Result<Link> readLink(std::string_view text)
         letters += c == 'Z' ? detail::signs[sign] : c;
     }
     letters.append((4 - letters.size() % 4) % 4, '=');
-    const auto contents = gunzip(base64Decode(letters).value_or(""), unpackedMax); // which has a checksum
+    const auto contents = gunzip(base64Decode(letters).value_or(""), unpackedMax); // gunzip() verifies a checksum.
     if (!contents && contents.error().kind == ErrorKind::Limit)
         return detail::tooLarge(filled(Words::tr("more than %1 MiB of text"), {std::to_string(unpackedMax >> 20U)}));
     return contents ? detail::linkOf(*contents) : detail::incomplete();

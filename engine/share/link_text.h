@@ -1,6 +1,7 @@
 #pragma once
 
-// A link as text: "halab1-312-H4sI…". Only letters, digits and two dashes, so that no chat program reads markup in it.
+// Encodes and decodes a share link as text: "halab1-312-H4sI…". It uses only letters, digits and two dashes, so that
+// chat programs find no markup in it.
 
 #include "base/result.h"
 #include "share/link.h"
@@ -10,20 +11,21 @@
 
 namespace halab::links {
 
-/// What stands behind the #.
+/// Returns the URL fragment for `link`, without the "#".
 std::string fragmentOf(const Link& link);
-/// The same of contents that are written already.
+/// Returns the URL fragment for an already serialized link.
 std::string packed(std::string_view contents);
 
-/// Whether a link begins in this text, with or without an address before it. It need not be whole.
+/// Returns whether `text` contains the start of a link, with or without a URL before it. The link may be truncated.
 bool isLink(std::string_view text);
-/// The fragment in a text, without what mail and chat programs do to it: line breaks, quotation marks, percent signs,
-/// and whatever stands around it. It is not unpacked.
+/// Returns the still encoded fragment in `text`. Removes what mail and chat programs add: line breaks, quote markers,
+/// percent-encoding and surrounding text.
 Result<std::string> fragmentIn(std::string_view text);
-/// The error is a sentence. A link that is read keeps the bounds of link.h, but for those that only its run shows.
+/// Decodes the link in `text`, and enforces the limits of link.h that can be checked without a replay. The error has a
+/// message for the user.
 Result<Link> readLink(std::string_view text);
 
-/// 16 hexadecimal digits.
+/// Formats a digest as 16 hexadecimal digits.
 std::string digestText(std::uint64_t digest);
 
 } // namespace halab::links

@@ -12,7 +12,7 @@ namespace halab::links {
 
 namespace link_words_detail {
 
-/// As the window's clock: "01:48.0".
+/// Formats a lab time as the GUI's clock does: "01:48.0".
 std::string timeText(Duration at)
 {
     const auto tenths = at / std::chrono::milliseconds{100};
@@ -20,7 +20,7 @@ std::string timeText(Duration at)
     return twoDigits(tenths / 600) + ":" + twoDigits(tenths / 10 % 60) + "." + std::to_string(tenths % 10);
 }
 
-/// A member of a journal in a few words. A text of several lines stands below.
+/// Formats a JSON value of a journal compactly. A multi-line string is indented on the following lines.
 std::string valueText(const json::Value& value)
 {
     if (const auto* text = value.string())
@@ -33,7 +33,8 @@ std::string valueText(const json::Value& value)
     return value.number() ? json::Writer().number(*value.number()).take() : "true";
 }
 
-/// As the journal names it, so that nothing of it is hidden: "00:12.0  stop  node=alertmanager-1".
+/// Formats an entry with the journal's own field names, so that nothing is hidden: "00:12.0  stop
+/// node=alertmanager-1".
 std::string lineOf(const json::Value& entry)
 {
     const auto span = [](const json::Value& value) { return Duration{static_cast<Duration::rep>(value.numberOr(0))}; };

@@ -1,6 +1,6 @@
 #pragma once
 
-// What a link contains, for people who want to read it before they pass it on.
+// Describes the content of a share link in readable text, so that users can review it before sharing it.
 
 #include "share/link.h"
 
@@ -8,9 +8,10 @@
 
 namespace halab::links {
 
-/// The seed, the finding and each action with its time and its texts. Texts of the link are as they are.
+/// Returns a text with the seed, the finding, and each action with its time and arguments. Texts from the link are not
+/// sanitized.
 std::string actionsOf(const Link& link);
-/// Whether the run that was played, with this digest, is that of the link's maker.
+/// Returns a message that says whether a replay with the trace digest `digest` matches the run of the link's creator.
 std::string verdictOn(const Link& link, std::uint64_t digest);
 
 } // namespace halab::links
