@@ -11,11 +11,11 @@ namespace halab::tsdb {
 
 namespace {
 
-/// Before a second sample is known, in milliseconds.
+/// The penalty in milliseconds while the distance between samples is still unknown.
 constexpr std::int64_t firstPenalty = 5000;
 constexpr std::size_t chunkSamplesMax = 60'000;
 
-/// One replica's samples, and how far it has been read.
+/// A read position in the samples of one replica.
 class Replica {
 public:
     explicit Replica(const std::vector<model::Sample>& samples)
@@ -29,7 +29,7 @@ public:
             ++m_next;
     }
     const model::Sample* next() const { return m_next < m_samples.size() ? &m_samples[m_next] : nullptr; }
-    /// The next one, which has to be there. A staleness marker has no value to raise.
+    /// Returns the next sample, which must exist, with the counter offset added. Staleness markers stay unchanged.
     model::Sample raised() const
     {
         auto sample = m_samples[m_next];
@@ -37,13 +37,14 @@ public:
             sample.v += m_raise;
         return sample;
     }
-    /// From the next sample on, so that this one is not below `value`.
+    /// Increases the counter offset so that the next sample is at least `value`.
     void raiseTo(double value)
     {
         if (next() != nullptr && raised().v < value)
             m_raise += value - raised().v;
     }
 
+    /// Samples within this many milliseconds after the last merged sample are skipped.
     std::int64_t penalty = 0;
 
 private:
@@ -71,13 +72,14 @@ std::vector<model::Sample> mergeReplicas(
             return out;
         const bool takesFirst = ofSecond == nullptr || (ofFirst != nullptr && ofFirst->t <= ofSecond->t);
         auto &taken = takesFirst ? first : second, &other = takesFirst ? second : first;
-        if (isCounter && last && takesFirst != tookFirst) { // a lower value would be taken for a reset
+        if (isCounter && last && takesFirst != tookFirst) { // A lower value would look like a counter reset.
             first.raiseTo(out.back().v);
             second.raiseTo(out.back().v);
         }
         tookFirst = takesFirst;
         const auto sample = taken.raised();
-        // Whoever was not taken has to be that much later: a sample too close would look like a faster scrape.
+        // Penalize the other replica, because a sample that follows too closely would look like a shorter scrape
+        // interval.
         if (other.next() != nullptr)
             other.penalty = last ? 2 * (sample.t - *last) : firstPenalty;
         taken.penalty = 0;

@@ -1,8 +1,8 @@
 #pragma once
 
-// What several replicas have sent, as it is read. A Thanos Querier joins series that differ in a replica label
-// (Thanos 0.3x pkg/dedup/iter.go); VictoriaMetrics thins out the one series that all of them write
-// (lib/storage/dedup.go, compared with 1.79.5).
+// Deduplicates the samples of several Prometheus replicas at query time. A Thanos Querier merges series that differ
+// only in a replica label (Thanos 0.3x, pkg/dedup/iter.go). VictoriaMetrics downsamples the single series that all
+// replicas write (lib/storage/dedup.go, compared with 1.79.5).
 
 #include "model/sample.h"
 #include "tsdb/selection.h"
@@ -14,23 +14,27 @@
 namespace halab::tsdb {
 
 struct ReplicaReading {
-    std::string label = {}; ///< series that differ in it alone become one without it; empty = none
-    bool correctsCounters = true; ///< where Want::Counter is read
-    std::int64_t interval = 0; ///< milliseconds of which a series shows one sample; 0 = it shows all
+    /// Series that differ only in this label are merged, and lose the label. If empty, none are merged.
+    std::string label = {};
+    /// Whether a query for a counter adjusts its values at a switch of replicas; see mergeReplicas().
+    bool correctsCounters = true;
+    /// A series retains one sample per interval of this many milliseconds. 0 retains all samples.
+    std::int64_t interval = 0;
 
     bool changesNothing() const { return label.empty() && interval <= 0; }
 };
 
-/// Samples of two replicas, in order of time each. It stays with one of them, and goes over to the other only where
-/// that one has a gap: more than twice the distance of its last two samples.
-/// `isCounter`: a replica that is behind at such a change is raised by the difference from then on.
+/// Merges the time-ordered samples of two replicas. It follows one replica, and switches to the other only at a gap of
+/// more than twice the distance between the last two samples. If `isCounter` is true, a replica whose value is lower at
+/// a switch is offset by the difference from then on.
 std::vector<model::Sample> mergeReplicas(
     const std::vector<model::Sample>& a, const std::vector<model::Sample>& b, bool isCounter);
 
-/// The last sample of each interval. Intervals end at the multiples of their length, which belong to them.
+/// Returns the last sample of each interval. Intervals end at the multiples of `interval`, inclusive.
 std::vector<model::Sample> lastOfEachInterval(const std::vector<model::Sample>& samples, std::int64_t interval);
 
-/// `all`: with samples, or of Want::Labels. `want`: what the result is for.
+/// Returns `selection` deduplicated according to `options`. `want` selects the data of the result. `selection` must
+/// contain samples, unless only labels are wanted.
 Selection withoutReplicas(const Selection& all, const ReplicaReading& reading, Want want, Order order);
 
 } // namespace halab::tsdb

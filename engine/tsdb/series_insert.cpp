@@ -1,4 +1,5 @@
-// Samples that come late. They are rare, and readers know nothing of them: chunks stay in order and never overlap.
+// Inserts out-of-order samples into a MemorySeries. They are rare, so the affected chunk is rewritten. Readers need no
+// special handling, because chunks stay sorted and never overlap.
 
 #include "tsdb/chunk/xor_iterator.h"
 #include "tsdb/series.h"
@@ -9,7 +10,8 @@ namespace halab::tsdb {
 
 namespace {
 
-/// With the sample at its place; nothing if there is one of its time.
+/// Returns the samples of `chunk` with (t, v) inserted in order. Returns an empty vector if the chunk already has a
+/// sample at `t`.
 std::vector<model::Sample> withSample(const Chunk& chunk, std::int64_t t, double v)
 {
     std::vector<model::Sample> out;
@@ -38,7 +40,7 @@ ChunkPtr chunkOf(std::span<const model::Sample> samples)
     return writer.take();
 }
 
-/// Where a chunk that has grown too long is cut in two; its end where it has not.
+/// Returns the index at which an oversized chunk is split in two, or samples.size() if no split is needed.
 std::size_t cutOf(const std::vector<model::Sample>& samples)
 {
     return samples.size() > 2 * samplesPerChunk ? samples.size() / 2 : samples.size();
@@ -51,7 +53,7 @@ bool MemorySeries::insert(std::int64_t t, double v)
     const auto& open = m_open.chunk();
     if (open && (t >= open->minTime() || !m_closed))
         return insertIntoOpen(t, v);
-    // The last chunk that begins before it, or else the first.
+    // Find the last chunk that starts at or before `t`, or else the first chunk.
     auto chunk = std::ranges::upper_bound(*m_closed, t, {}, [](const ChunkPtr& one) { return one->minTime(); });
     if (chunk != m_closed->begin())
         --chunk;

@@ -10,7 +10,7 @@ namespace halab::tsdb {
 
 namespace sorted_texts_detail {
 
-/// Eight bytes from `at` on as a number that is in the order of the texts.
+/// Returns up to eight bytes of `text` from `offset` as a big-endian integer, which sorts like the bytes.
 std::uint64_t keyOf(std::string_view text, std::size_t at)
 {
     std::uint64_t key = 0;
@@ -20,7 +20,8 @@ std::uint64_t keyOf(std::string_view text, std::size_t at)
 
 } // namespace sorted_texts_detail
 
-/// Values of a label mostly begin alike and differ soon after that: there they are compared as numbers.
+/// Label values usually share a prefix and differ soon after it, so the bytes after the prefix are first compared as
+/// integers.
 std::vector<std::string_view> sortedTexts(const std::vector<std::string_view>& texts)
 {
     auto same = texts.empty() ? std::string_view() : texts.front();

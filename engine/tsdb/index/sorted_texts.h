@@ -1,16 +1,17 @@
 #pragma once
 
-// Names and values of labels in their order: a server is asked for hundred thousand of them at once.
+// Fast sorting and merging of label names and values. One API request may return a hundred thousand of them.
 
 #include <string_view>
 #include <vector>
 
 namespace halab::tsdb {
 
-/// Each once.
+/// Returns `texts` sorted and without duplicates.
 std::vector<std::string_view> sortedTexts(const std::vector<std::string_view>& texts);
 
-/// Adds sorted texts to a longer sorted list, which is mostly moved and not compared.
+/// Merges the sorted `additions` into `sorted`. It is optimized for a much longer `sorted`, whose elements are mostly
+/// moved without being compared.
 void mergeTexts(std::vector<std::string_view>& all, const std::vector<std::string_view>& more);
 
 } // namespace halab::tsdb

@@ -27,8 +27,8 @@ bool LogTail::next(const LogPlace& end, std::string_view& record)
         if (isDamaged)
             ++m_lostSegments;
         else if (m_seen < end)
-            continue; // written on meanwhile
-        // Only the page's rest is left of this segment, or nothing that could be read.
+            continue; // More was written since the reader was opened.
+        // The rest of this segment is page padding, or is unreadable.
         m_place = m_place.segment < end.segment ? LogPlace{m_place.segment + 1, 0} : end;
     }
     return false;

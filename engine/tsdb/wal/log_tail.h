@@ -1,6 +1,6 @@
 #pragma once
 
-// Reads a log while it is written: who sends samples on takes them from here, at its own pace.
+// Reads a write-ahead log while it is being written. Remote write uses it to consume samples at its own pace.
 
 #include "tsdb/wal/segment_reader.h"
 
@@ -11,7 +11,7 @@
 
 namespace halab::tsdb::wal {
 
-/// Between two records of a log.
+/// A record boundary in the write-ahead log.
 struct LogPlace {
     SegmentIndex segment = 0;
     std::uint64_t offset = 0;
@@ -23,19 +23,19 @@ class LogTail {
 public:
     LogTail(const Disk& disk, std::string folder, LogPlace from);
 
-    /// The next record before `end`, which is how far the log is written; valid until the next call. False where there
-    /// is none yet.
+    /// Reads the next record before `end`, the log's current write position. `record` is valid until the next call.
+    /// Returns false if there is no further record yet.
     bool next(const LogPlace& end, std::string_view& record);
 
     const LogPlace& place() const { return m_place; }
-    /// Segments whose rest could not be read: the log had forgotten them, or they are damaged.
+    /// Returns the number of segments that could not be read to their end, because they were deleted or are corrupt.
     std::uint64_t lostSegments() const { return m_lostSegments; }
 
 private:
     const Disk& m_disk;
     std::string m_folder;
     LogPlace m_place;
-    LogPlace m_seen; ///< how far the log was written when the reader took its block
+    LogPlace m_seen; ///< The log's write position when m_reader was opened. The reader may miss later data.
     std::optional<SegmentReader> m_reader;
     std::uint64_t m_lostSegments = 0;
 };
