@@ -11,9 +11,10 @@ namespace halab::app {
 
 namespace course_pack_detail {
 
-constexpr std::string_view declaration = "<script>const pack = "; ///< for web/page/pack.js
+/// Precedes the pack's JSON in index.html; web/page/pack.js reads it.
+constexpr std::string_view declaration = "<script>const pack = ";
 
-/// SCORM 1.2: one item, whose resource is the whole page.
+/// Returns a SCORM 1.2 manifest with one item, whose resource consists of all `files`.
 std::string manifestOf(const std::string& title, const std::vector<ZipEntry>& files)
 {
     const auto titled = "<title>" + escapeXml(title.empty() ? "HA Lab" : title) + "</title>\n";
@@ -40,7 +41,8 @@ std::string manifestOf(const std::string& title, const std::vector<ZipEntry>& fi
     return text + "    </resource>\n  </resources>\n</manifest>\n";
 }
 
-/// What belongs to the page beside index.html. Its folder may hold other files, too, and those of earlier releases.
+/// Reads the files that accompany index.html, whose content is `index`. Skips unrelated files in the folder, and those
+/// of earlier releases.
 Result<std::vector<ZipEntry>> filesBeside(const std::string& index, const Disk& disk, const std::string& folder)
 {
     std::vector<std::string> names{"icon.png", "service-worker.js"};
@@ -112,7 +114,7 @@ Result<std::vector<ZipEntry>> packedPage(const CoursePack& pack, const Disk& dis
     const auto place = index->find("</head>");
     if (place == std::string::npos || index->find("var packing = ") == std::string::npos)
         return fail(ErrorKind::InvalidInput, pageFolder + " does not hold the page of this release of HA Lab");
-    const auto json = toJson(pack); // it has no <, which could end the script
+    const auto json = toJson(pack); // Contains no "<", which could end the script element.
     if (json.size() > CoursePack::bytesMax)
         return fail(ErrorKind::Limit,
             "your own labs take more than " + std::to_string(CoursePack::bytesMax >> 20U) + " MiB. Pack fewer of them");

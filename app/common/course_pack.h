@@ -1,6 +1,6 @@
 #pragma once
 
-// A chosen list of exercises, which `halab pack` writes into a copy of the page.
+// A selection of exercises, which `halab pack` embeds in a copy of the web build.
 
 #include "base/result.h"
 #include "base/zip.h"
@@ -17,13 +17,13 @@ namespace halab::app {
 
 struct CoursePack {
     struct Lab {
-        std::string name; ///< of its folder
-        std::optional<lab::LabBundle> own = {}; ///< none: the page has it
+        std::string name; ///< The name of the lab's folder.
+        std::optional<lab::LabBundle> own = {}; ///< The files of a user's own lab; std::nullopt for a built-in lab.
     };
 
-    static constexpr std::size_t labsMax = 100; ///< the points of so many fit into a learning platform's record
-    static constexpr std::size_t titleLettersMax = 200; ///< as in a SCORM manifest
-    static constexpr std::size_t bytesMax = 8UL * 1024 * 1024; ///< of its JSON
+    static constexpr std::size_t labsMax = 100; ///< The scores of this many labs fit into a learning platform's record.
+    static constexpr std::size_t titleLettersMax = 200; ///< In characters; the limit of a SCORM manifest.
+    static constexpr std::size_t bytesMax = 8UL * 1024 * 1024; ///< The maximum size of the pack as JSON.
 
     std::string title; ///< may be empty
     bool isScorm = false;
@@ -33,10 +33,11 @@ struct CoursePack {
 std::string toJson(const CoursePack& pack);
 Result<CoursePack> coursePackFrom(std::string_view text);
 
-/// The first file of a packed page. It lists the others, and marks a folder or a .zip as one that may be replaced.
+/// The name of a pack's first file. It lists the other files, and marks the folder or zip as safe to replace.
 inline constexpr std::string_view packListName = "halab-pack.txt";
 
-/// The files of the page in `pageFolder` with the pack in it, and for SCORM with its manifest. index.html is the last.
+/// Returns the files of the web build in `pageFolder` with `pack` embedded, plus a manifest for SCORM. index.html comes
+/// last.
 Result<std::vector<ZipEntry>> packedPage(const CoursePack& pack, const Disk& disk, const std::string& pageFolder);
 
 } // namespace halab::app

@@ -12,13 +12,15 @@ namespace halab::app {
 
 std::string programFolder()
 {
-    // The link's own text, not what it leads to: it still names the folder after an update has replaced the program.
+    // Use the link's text instead of resolving it: it still names the folder after an update has replaced the
+    // executable.
     return QFileInfo(QFile::symLinkTarget(QStringLiteral("/proc/self/exe"))).path().toStdString();
 }
 
 namespace {
 
-/// Beside this program, or else in the system's data folders; empty if nowhere.
+/// Searches for halab/`name` relative to the executable and then in the system's data folders. Returns an empty string
+/// if not found.
 std::string dataFolder(const QString& name)
 {
     const auto programs = QString::fromStdString(programFolder());

@@ -1,25 +1,29 @@
 #pragma once
 
+// Locates the installed data: labs, the web build and fonts.
+
 #include "base/result.h"
 
 #include <string>
 
 namespace halab::app {
 
-/// The folder that this program really stands in, wherever links to it are. Needs no QCoreApplication.
+/// Returns the folder of the running executable, with symlinks resolved. Needs no QCoreApplication.
 std::string programFolder();
 
-/// Where the labs are: ../share/halab/labs beside the program, as installed or as a build lays them out, or else in the
-/// system's data folders. Empty if nowhere.
+/// Returns the folder of the built-in labs: ../share/halab/labs relative to the executable (installed or in a build
+/// tree), or else in the system's data folders. Empty if not found.
 std::string labsFolder();
 
-/// HA Lab as a web page, in the same places. Empty if nowhere: web/build.sh makes it.
+/// Returns the folder of the web build, which web/build.sh creates. Searches like labsFolder(); empty if not found.
 std::string webFolder();
 
-/// The fonts that HA Lab brings where it cannot count on the system's, in the same places. Usually empty.
+/// Returns the folder of the fonts bundled for systems that may lack them. Searches like labsFolder(); usually there is
+/// none, and the result is empty.
 std::string fontsFolder();
 
-/// Finds a lab by its id, its folder or its lab.yaml. The error names what was tried.
+/// Returns the folder of a lab given by ID, folder, lab.yaml path or zip file. For an unknown name, the error lists the
+/// available labs.
 Result<std::string> findLab(const std::string& name);
 
 } // namespace halab::app

@@ -22,7 +22,8 @@ Status writeFiles(const deploy::Export& what, const std::string& folder)
 {
     std::map<std::string, std::string> texts;
     FileChanges changes;
-    for (const deploy::WrittenFile& file : what.files) // servers in containers read them as another user
+    // World-readable, because servers in containers run as another user.
+    for (const deploy::WrittenFile& file : what.files)
         changes.files[folder + "/" + file.path] = {
             texts[file.path] = deploy::textOf(file.lines), file.isScript ? 0755 : 0644};
     return makeMachineHost()->host().disk().apply(changes);
@@ -56,7 +57,7 @@ Result<Saved> saveExport(const deploy::Export& what, const std::string& folder, 
         return detail::refuse(folder, "already contains other files. Choose a new or empty folder");
     if (state == FolderState::HoldsExport && !mayReplace)
         return detail::refuse(folder, "already contains an older export");
-    const QDir dir(QDir(QString::fromStdString(folder)).absolutePath()); // a relative one knows no ways from itself
+    const QDir dir(QDir(QString::fromStdString(folder)).absolutePath()); // relativeFilePath() needs absolute paths.
     HALAB_TRY(detail::writeFiles(what, dir.path().toStdString()));
     Saved out;
     QDirIterator walk(dir.path(), QDir::Files | QDir::Hidden, QDirIterator::Subdirectories);

@@ -1,6 +1,6 @@
 #pragma once
 
-// An export becomes a folder. Nothing of somebody else is ever written over.
+// Writes an export to a folder. Never overwrites a folder that holds something other than an export.
 
 #include "base/result.h"
 #include "export/target.h"
@@ -11,17 +11,18 @@
 namespace halab::app {
 
 enum class FolderState {
-    Free, ///< missing or empty
-    HoldsExport, ///< one of ours, from before
-    Taken, ///< by something else
+    Free, ///< Missing or empty.
+    HoldsExport, ///< Contains an earlier HA Lab export.
+    Taken, ///< Contains other files, or is not a folder.
 };
 FolderState stateOfFolder(const std::string& folder);
 
 struct Saved {
-    std::vector<std::string> leftovers; ///< files of the folder that are none of this export's
+    std::vector<std::string> leftovers; ///< Files in the folder that are not part of this export.
 };
 
-/// Replaces an older export only if `mayReplace`. After an error, the folder is as it was.
+/// Writes the export to `folder`. Replaces an older export only if `mayReplace` is true. On error, leaves the folder
+/// unchanged.
 Result<Saved> saveExport(const deploy::Export& what, const std::string& folder, bool mayReplace);
 
 } // namespace halab::app

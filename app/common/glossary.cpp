@@ -64,7 +64,7 @@ Glossary::Glossary(const std::string& language)
             m_places.insert(form.toLower(), i);
             forms << QRegularExpression::escape(form);
         }
-    // Of "group wait" and "group" the longer one counts.
+    // Longest first, so that "group wait" wins over "group".
     std::ranges::sort(forms, [](const QString& a, const QString& b) { return a.size() > b.size(); });
     m_forms = QRegularExpression(QStringLiteral("(?<![\\w.-])(?:%1)(?!\\w|-\\w)").arg(forms.join(u'|')),
         QRegularExpression::CaseInsensitiveOption | QRegularExpression::UseUnicodePropertiesOption);

@@ -1,6 +1,6 @@
 #pragma once
 
-// What the words of alerting mean: resources/glossary.yaml, in the program's language.
+// The glossary of alerting terms, loaded from resources/glossary.yaml in the UI language.
 
 #include <QHash>
 #include <QList>
@@ -13,32 +13,35 @@
 namespace halab::app {
 
 struct Term {
+    /// The term and its definition.
     QString name, text;
-    QString english; ///< its English name where the program speaks another language and the name differs
-    QStringList forms; ///< as texts have it: "peer", "peers"
+    QString english; ///< Empty unless it differs from `name`.
+    QStringList forms; ///< The word forms to recognize in texts: "peer", "peers".
 };
 
 class Glossary {
 public:
-    /// In the language that the program speaks now.
+    /// Returns the glossary for the current UI language.
     static const Glossary& instance();
-    /// In English where there is no such language.
+    /// Loads the glossary in `language`, falling back to English for untranslated terms.
     explicit Glossary(const std::string& language);
 
-    const QList<Term>& terms() const { return m_terms; } ///< in the order of the alphabet
-    /// The terms whose name has these letters, then those whose explanation has them. Without letters all terms.
+    const QList<Term>& terms() const { return m_terms; } ///< Sorted alphabetically.
+    /// Returns the terms whose name contains `query`, followed by those whose definition does. An empty query matches
+    /// all terms.
     QList<Term> search(const QString& letters) const;
 
     struct Use {
         qsizetype at = 0, size = 0;
-        int term = 0; ///< its place in terms()
+        int term = 0; ///< Index into terms().
     };
-    /// Where a text uses terms, in any case of letters. Parts of longer words, such as "peer-timeout", do not count.
+    /// Finds the glossary terms in `text`, ignoring case. Parts of longer words, such as "peer-timeout", do not match.
     QList<Use> usesIn(const QString& text) const;
 
 private:
     QList<Term> m_terms;
-    QHash<QString, int> m_places; ///< in terms(), by form in small letters
+    QHash<QString, int> m_places; ///< Maps a lowercase word form to its index in terms().
+    /// Matches any word form of any term.
     QRegularExpression m_forms;
 };
 

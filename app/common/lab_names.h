@@ -1,5 +1,7 @@
 #pragma once
 
+// Shell completion for lab names and timings.
+
 #include "base/flags.h"
 
 #include <string>
@@ -7,8 +9,8 @@
 
 namespace halab::app {
 
-/// Lets a shell complete a command's LAB with the names of the labs, and its --timing with those of the lab that
-/// `given` names, or of all. Both must live as long as `flags`.
+/// Registers shell completion of the LAB argument with lab names, and of --timing with the timings of the labs in
+/// `given` (of all labs if it is empty). `given` must live as long as `flags`.
 void offerLabs(Flags& flags, const std::vector<std::string>& given);
 
 } // namespace halab::app

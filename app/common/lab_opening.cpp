@@ -17,7 +17,7 @@ namespace halab::app {
 
 namespace lab_opening_detail {
 
-/// A line of the announcement; none for nothing.
+/// Returns one line of the notice, or an empty string if there are no items.
 std::string lineOf(const std::string& verb, const std::vector<std::string>& things)
 {
     static constexpr std::size_t shownMax = 20;

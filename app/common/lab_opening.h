@@ -1,6 +1,6 @@
 #pragma once
 
-// What a lab is allowed when it is opened, and what is said before one from elsewhere is.
+// The permissions that a lab is opened with, and the notice printed before opening a third-party lab.
 
 #include "base/flags.h"
 #include "exercise/exercise.h"
@@ -11,7 +11,8 @@
 
 namespace halab::app {
 
-/// The flags that let a lab and the world around it reach each other; the same wherever a lab is opened.
+/// The flags that control access between a lab and its environment: --allow-network, --open-to-pages and --binaries.
+/// Shared by all commands that open a lab.
 class OpeningFlags {
 public:
     void bindTo(Flags& flags);
@@ -19,15 +20,17 @@ public:
 
 private:
     std::string m_network = "lab";
+    /// Whether web pages of any origin may send requests to the nodes.
     bool m_openToPages = false;
     std::vector<std::string> m_binaries;
 };
 
-/// Whether the program itself brings the lab in this folder.
+/// Returns true if the lab in `folder` ships with HA Lab.
 bool isProgramsOwn(const std::string& folder);
 
-/// Writes to standard error what a lab from elsewhere starts, and which addresses a lab names that are none of its own.
-/// `options` are those that it is opened with. Says nothing of a lab that cannot be read: opening it tells why.
+/// Prints to standard error what a lab starts, publishes and reads, if it is a third-party lab or refers to external
+/// addresses. `options` are those that it is opened with. Prints nothing for an unreadable lab, since opening it
+/// reports the error.
 void announceOpening(const lab::SessionOptions& options);
 
 } // namespace halab::app

@@ -19,7 +19,7 @@ QString folder() { return QStringLiteral(":/translations"); }
 
 QString settingsKey() { return QStringLiteral("language"); }
 
-/// "Deutsch", "Français"
+/// Returns a capitalized name such as "Deutsch" or "Français".
 QString nameOf(const QString& code)
 {
     auto name = QLocale(code).nativeLanguageName();
@@ -28,8 +28,8 @@ QString nameOf(const QString& code)
     return name.isEmpty() ? code : name;
 }
 
-/// The engine's sentences. Where there is no translation, Qt gives the text back, and the engine knows better how to
-/// say one or several.
+/// Translates one of the engine's texts. Returns an empty string if Qt returns the source text, so that the engine
+/// chooses between singular and plural itself.
 std::string translated(const char* text, const char* note, int number)
 {
     const auto out = QCoreApplication::translate("Words", text, note, number);
@@ -39,7 +39,7 @@ std::string translated(const char* text, const char* note, int number)
     return out == original ? std::string() : out.toStdString();
 }
 
-/// Takes the place of the one that was there.
+/// Loads `file` into `translator` and installs it, replacing its previous translations.
 void install(QTranslator& translator, const QString& file, const QString& where)
 {
     QCoreApplication::removeTranslator(&translator);
@@ -87,7 +87,8 @@ void speak(const QString& language)
     const bool isEnglish = language == u"en";
     const QLocale locale = isEnglish ? QLocale(QLocale::English, QLocale::UnitedStates) : QLocale(language);
     language_detail::install(
-        window, QStringLiteral("halab_") + language, language_detail::folder()); // English: plurals
+        // English also has a file, for its plural forms.
+        window, QStringLiteral("halab_") + language, language_detail::folder());
     language_detail::install(
         qt, QStringLiteral("qtbase_") + language, QLibraryInfo::path(QLibraryInfo::TranslationsPath));
     QLocale::setDefault(locale);

@@ -1,7 +1,7 @@
 #pragma once
 
-// The language of the program: which ones there are, which one somebody gets, and who translates into it (Qt's
-// translators, with resources/translations; the labs' own files are read by the engine).
+// Lists the available UI languages, selects one, and installs Qt's translators for it from resources/translations. The
+// engine loads the translations of labs separately.
 
 #include <QList>
 #include <QString>
@@ -12,21 +12,21 @@
 namespace halab::app {
 
 struct Language {
-    QString code; ///< "de"
-    QString name; ///< as its speakers call it: "Deutsch"
+    QString code; ///< The language code, such as "de".
+    QString name; ///< The native name, such as "Deutsch".
 };
 
-/// English first.
+/// Returns the available languages, English first.
 QList<Language> languages();
-/// For a flag: "system", "en", "de" …
+/// Returns the valid values of a --language flag: "system", "en", "de" …
 std::vector<std::string> languageCodes();
-/// What was asked for on the command line, in HALAB_LANGUAGE, or in the window's menu; else the system's. One that the
-/// program does not have counts as not asked for.
+/// Returns the code of the first available language among `requested` (from the command line), HALAB_LANGUAGE, the
+/// saved choice and the system's language. Falls back to English.
 QString languageFor(const QString& asked);
-/// Speaks it from now on. Windows that are there already keep theirs. Needs the application.
+/// Switches the UI language. Existing windows are not retranslated. Requires a QCoreApplication.
 void speak(const QString& language);
 
-/// What the menu has chosen, for the next start; empty = the system's.
+/// Returns the language chosen in the menu for the next start. Empty means the system's language.
 QString keptLanguage();
 void keepLanguage(const QString& language);
 

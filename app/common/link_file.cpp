@@ -9,7 +9,7 @@ namespace halab::app {
 
 std::optional<std::string> linkInFile(const std::string& path)
 {
-    constexpr qint64 beginBytes = 1024, bytesMax = 2 * links::fileLettersMax; // its lines may have been broken
+    constexpr qint64 beginBytes = 1024, bytesMax = 2 * links::fileLettersMax; // Allows for added line breaks.
     QFile file(QString::fromStdString(path));
     if (!QFileInfo(file).isFile() || !file.open(QIODevice::ReadOnly))
         return std::nullopt;

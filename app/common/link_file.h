@@ -1,6 +1,6 @@
 #pragma once
 
-// Links as files and as words of the command line.
+// Reads shared links from files and from command-line arguments.
 
 #include <optional>
 #include <string>
@@ -9,9 +9,9 @@ namespace halab::app {
 
 inline constexpr char linkEnding[] = ".halablink";
 
-/// The text of a file that holds a link and nothing else, or that has the ending of one.
+/// Returns the file's text if it holds only a link or has the suffix of a link file, otherwise std::nullopt.
 std::optional<std::string> linkInFile(const std::string& path);
-/// The word itself if it is a link, or the link in the file that it names.
+/// Returns the link in the file that `argument` names, or `argument` itself if it is a link, otherwise std::nullopt.
 std::optional<std::string> linkNamedBy(const std::string& word);
 
 } // namespace halab::app

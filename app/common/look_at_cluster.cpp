@@ -13,7 +13,7 @@ namespace halab::app {
 
 namespace look_at_cluster_detail {
 
-/// Servers name others, which name others: in a cluster nobody is further away.
+/// Limits the rounds of discovering servers through other servers. This many reach every member of a cluster.
 constexpr int roundsMax = 4;
 
 running::Observation lookOnce(running::Observer& observer)
@@ -67,7 +67,7 @@ Result<SeenCluster> lookAtCluster(const std::vector<std::string>& addresses, con
             options.progress("Asking " + std::to_string(count) + (count == 1 ? " server…" : " servers…"));
         out.observation = running::withoutDoubles(lookOnce(observer));
         if (options.progress)
-            options.progress({}); // a question may follow
+            options.progress({}); // Clear the status line, because a prompt may follow.
         out.unasked = running::furtherServers(out.observation);
         std::erase_if(out.unasked, [&](const auto& one) { return asker.isAllowed(one.address); });
         if (out.unasked.empty() || round == roundsMax || !options.confirm || !options.confirm(out.unasked))

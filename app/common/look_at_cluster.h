@@ -1,6 +1,6 @@
 #pragma once
 
-// One look at a running cluster, for whoever wants to know it: `halab check`, and the twin in a lab.
+// Takes a one-time observation of a running cluster, for `halab check` and for copying the cluster into a lab.
 
 #include "base/result.h"
 #include "running/asker.h"
@@ -13,24 +13,25 @@
 
 namespace halab::app {
 
-/// How running servers are asked: with the file of --http.config.file, if there is one, and through the proxies of this
-/// process' environment.
+/// Returns the HTTP client options for querying running servers: the settings in `httpConfigFile` (may be empty) and
+/// the proxies from the environment.
 Result<running::AskerOptions> askerOptions(const std::string& clientFile);
 
 struct LookOptions {
-    std::string clientFile{}; ///< of --http.config.file; empty = none
-    /// Whether to ask those, too, that the asked ones name. Without this call nobody else is asked.
+    std::string clientFile{}; ///< The value of --http.config.file; may be empty.
+    /// Decides whether to also query the servers discovered through the queried ones. If unset, they are not queried.
     std::function<bool(const std::vector<running::Further>&)> confirm{};
-    std::function<void(const std::string&)> progress{}; ///< gets a line for people; may be empty
+    /// Optional. Receives a status line, or an empty string to clear it.
+    std::function<void(const std::string&)> progress{};
 };
 
 struct SeenCluster {
     running::Observation observation{};
-    std::vector<running::Further> unasked{}; ///< named by the servers, and left alone
+    std::vector<running::Further> unasked{}; ///< Servers that were discovered but not queried.
 };
 
-/// Runs an event loop until all have answered, or taken too long. Errors are those of an address or of the client's
-/// file.
+/// Queries the servers, running an event loop until all have responded or timed out. Fails only for an invalid address
+/// or HTTP configuration file.
 Result<SeenCluster> lookAtCluster(const std::vector<std::string>& addresses, const LookOptions& options);
 
 } // namespace halab::app

@@ -146,7 +146,8 @@ receivers:
       - url: http://webhook:8080/
 )";
 
-/// For editors. The schema is beside the labs of an installation, and among the resources of the sources.
+/// Returns the YAML comment that points editors to the lab schema, or an empty string if the schema is not found. It is
+/// next to the labs in an installation, and in resources/ in the source tree.
 std::string schemaLine()
 {
     const QDir labs(QString::fromStdString(labsFolder()));

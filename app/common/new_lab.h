@@ -1,6 +1,6 @@
 #pragma once
 
-// A small lab that works, for a teacher to change: what `halab new` and the window write.
+// Creates a small working lab for a teacher to adapt. Used by `halab new` and the GUI.
 
 #include "base/result.h"
 
@@ -8,10 +8,10 @@
 
 namespace halab::app {
 
-/// The folder of a new lab of one's own. The error says why no lab can have this name.
+/// Returns the path for a new lab in the user's labs folder. Fails if `name` is invalid or reserved.
 Result<std::string> folderForNewLab(const std::string& name);
 
-/// Its id and title come from the folder's name. Refuses a folder that is not empty.
+/// Writes the template lab, deriving its ID and title from the folder name. Fails if the folder is not empty.
 Status writeNewLab(const std::string& folder);
 
 } // namespace halab::app

@@ -20,7 +20,7 @@ namespace halab::app {
 
 namespace open_cluster_detail {
 
-/// "compose.yaml"; of several files the first, and how many there are besides.
+/// Returns a title such as "compose.yaml" or "compose.yaml and 2 others".
 std::string titleOf(const std::vector<std::string>& paths)
 {
     const QFileInfo first(QFileInfo(QString::fromStdString(paths.front())).absoluteFilePath());
@@ -29,7 +29,7 @@ std::string titleOf(const std::vector<std::string>& paths)
     return name.toStdString() + (more == 0 ? "" : " and " + std::to_string(more) + (more == 1 ? " other" : " others"));
 }
 
-/// The same for the same paths, however they are written.
+/// Returns a key that identifies the paths, however they are spelled.
 std::string keyOf(const std::vector<std::string>& paths)
 {
     std::string all;
@@ -40,7 +40,7 @@ std::string keyOf(const std::vector<std::string>& paths)
 
 using Texts = std::map<std::string, std::string>;
 
-/// What a folder holds, by paths in it.
+/// Reads the files under `folder`, keyed by relative path.
 Texts textsIn(const QString& folder)
 {
     constexpr std::size_t filesMax = 2000;
@@ -54,7 +54,7 @@ Texts textsIn(const QString& folder)
     return out;
 }
 
-/// Beside the files: whether they are as they were written.
+/// Holds the checksum of a generated cluster's files, to detect manual edits.
 constexpr char markFile[] = ".written";
 
 std::string markOf(const Texts& texts)
@@ -65,8 +65,8 @@ std::string markOf(const Texts& texts)
     return QString::number(fnv1a(all), 16).toStdString() + "\n";
 }
 
-/// The folder that holds these files: as it is there already; one of an earlier opening, brought up to date; or a new
-/// one. What somebody has changed in one by hand stays, and the next number is taken.
+/// Creates or updates a folder with the cluster's files and returns its path. A folder that was edited by hand is
+/// preserved, and the next numeric suffix is tried.
 Result<std::string> layOut(Disk& disk, const std::string& wanted, const deploy::ClusterFiles& cluster)
 {
     for (int number = 1;; ++number) {

@@ -24,7 +24,7 @@ QString ownLabsFolder()
     auto folder = qEnvironmentVariable(ownLabsVariable);
     if (folder.isEmpty())
         folder = userSettings().value(QLatin1String(own_labs_detail::settingsKey)).toString();
-    if (folder.isEmpty()) // not "labs": an installation into the home folder has ours there
+    if (folder.isEmpty()) // Not "labs": an installation in the home folder has the built-in labs there.
         folder =
             QStandardPaths::writableLocation(QStandardPaths::GenericDataLocation) + QStringLiteral("/halab/own-labs");
     return QDir(folder).absolutePath();
@@ -43,7 +43,7 @@ void keepOwnLabsFolder(const QString& folder)
 
 QStringList labFoldersIn(const QString& folder)
 {
-    const QStringList nearlyRight{QStringLiteral("lab.yaml"), QStringLiteral("lab.yml")}; // in any case
+    const QStringList nearlyRight{QStringLiteral("lab.yaml"), QStringLiteral("lab.yml")}; // Matched case-insensitively.
     QStringList labs;
     for (const auto& entry : QDir(folder).entryInfoList(QDir::Dirs | QDir::NoDotAndDotDot, QDir::Name)) {
         if (!entry.isReadable() || !QDir(entry.filePath()).entryList(nearlyRight, QDir::Files | QDir::System).isEmpty())

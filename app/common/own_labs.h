@@ -1,6 +1,6 @@
 #pragma once
 
-// The folder of one's own labs: each folder in it is a lab. The window and the command line see the same one.
+// Locates the user's own labs: the subfolders of one folder, which the GUI and the command line share.
 
 #include <QString>
 #include <QStringList>
@@ -10,24 +10,25 @@ namespace halab::app {
 inline constexpr char ownLabsVariable[] = "HALAB_OWN_LABS";
 inline constexpr qsizetype labsInFolderMax = 200;
 
-/// What the variable names, or else what was chosen in the window, or else a place in the user's data folder. It need
-/// not exist.
+/// Returns the folder from HALAB_OWN_LABS, or else the one chosen in the GUI, or else a default in the user's data
+/// folder. It may not exist.
 QString ownLabsFolder();
-/// It was chosen in the window, and is not there now.
+/// Returns true if the folder chosen in the GUI is in effect but no longer exists.
 bool isOwnLabsFolderLost();
-/// Empty: the default again.
+/// Saves the chosen folder in the settings. An empty string restores the default.
 void keepOwnLabsFolder(const QString& folder);
 
-/// The folders in `folder` that are meant as labs, also those that cannot be read, by name. One more than
-/// labsInFolderMax at most, which says that there are too many.
+/// Returns the subfolders that look like labs or are unreadable, sorted by name. Stops at labsInFolderMax + 1 entries,
+/// which signals that there are too many.
 QStringList labFoldersIn(const QString& folder);
-/// The same of ownLabsFolder(); none where that is the folder of the program's labs.
+/// Returns the lab folders in userLabsFolder(). Empty if that is the folder of the built-in labs.
 QStringList ownLabFolders();
 
-/// "own.first-steps". It goes by the folder's name, so no change of lab.yaml changes it, and no other lab has it.
-/// Lowercase letters, digits, dashes and that one dot; 80 at most.
+/// Returns a unique ID such as "own.first-steps". It derives from the folder name, so editing lab.yaml does not change
+/// it. It has at most 80 characters: lowercase letters, digits, dashes and that one dot.
 QString ownLabId(const QString& labFolder);
-/// What the command line calls it: the name of its folder, or its id where that is unusual or one of the course.
+/// Returns the lab's name on the command line: its folder name, or its ID if that name is not a valid lab name or
+/// belongs to a built-in lab.
 QString ownLabName(const QString& labFolder);
 bool isOwnLab(const QString& labFolder);
 

@@ -19,10 +19,12 @@ namespace page_folder_detail {
 
 constexpr qint64 fileBytesMax = 512LL * 1024 * 1024;
 
+/// Provides tr() with the translation context of this file.
 struct PageText {
     Q_DECLARE_TR_FUNCTIONS(PageFolder)
 };
 
+/// Returns the file's content, or an empty array if it is unreadable or too large.
 QByteArray bytesOf(const QString& path)
 {
     QFile file(path);
@@ -36,12 +38,13 @@ QStringList partsNamedIn(const QString& index)
     QStringList names;
     for (const auto& found : part.globalMatch(index))
         names << found.captured() + QStringLiteral(".gz");
-    if (index.contains(u"src=\"halab.js\"")) // of releases whose files had plain names
+    if (index.contains(u"src=\"halab.js\"")) // Older releases have no hash in their file names.
         names << QStringLiteral("halab.wasm.gz halab.data.gz halab.js qtloader.js start.js").split(u' ');
     return names;
 }
 
-/// A copy that broke off fails the checksum. That takes a moment, so each file is unpacked once.
+/// Returns false if the file is missing, empty or a damaged gzip file, such as a truncated copy. Caches successes,
+/// because decompressing is slow.
 bool isWhole(const QFileInfo& file)
 {
     static QSet<QString> whole;

@@ -1,6 +1,7 @@
 #pragma once
 
-// Where the page for browsers is, for a class and for `halab serve`. Errors are sentences for who runs them.
+// Locates and validates the web build, for the classroom server and for `halab serve`. Error messages are complete
+// sentences for the user.
 
 #include "base/result.h"
 
@@ -8,13 +9,14 @@
 
 namespace halab::app {
 
-/// Whether every part of the program that index.html names is there and whole. Unsupported: it names none.
+/// Checks that all program files referenced by index.html exist and are intact. Fails with ErrorKind::Unsupported if it
+/// references none.
 Status checkPage(const std::string& folder);
 
-/// The page that came with HA Lab, or else the one that was named. It is checked.
+/// Returns the folder of a valid web build: the installed one, or else the one saved with saveWebBuildFolder().
 Result<std::string> findPage();
 
-/// Checks the folder, and keeps it in the settings.
+/// Validates the folder and stores it in the settings.
 Status keepPageFolder(const std::string& folder);
 
 } // namespace halab::app

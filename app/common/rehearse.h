@@ -1,6 +1,6 @@
 #pragma once
 
-// A twin of a running cluster, as a cluster of one's own: `halab http://prometheus-1:9090 …`.
+// Copies a running cluster into a lab, for `halab http://prometheus-1:9090 …`.
 
 #include "base/result.h"
 #include "running/observation.h"
@@ -10,9 +10,8 @@
 
 namespace halab::app {
 
-/// Writes the twin below the user's data, where all clusters are, and returns its folder, which can be opened as a lab.
-/// The same servers give the same folder again. Fails where none of them has answered. `notes`: what is filled in, and
-/// what is played by stand-ins.
+/// Writes a copy of the observed cluster into clustersFolder() and returns its lab folder. The same servers give the
+/// same folder. Fails if no server responded. `notes` receives what was filled in or replaced by stand-ins.
 Result<std::string> writeTwin(const running::Observation& observation, std::vector<std::string>* notes = nullptr);
 
 } // namespace halab::app

@@ -21,7 +21,8 @@ tl::unexpected<Error> systemError(const std::string& path)
     return fail(ErrorKind::Io, path + ": " + std::strerror(errno));
 }
 
-/// Standard output or error under another name: /dev/stdout, /dev/fd/2, or the file that they were sent to.
+/// Returns the descriptor of standard output or error if the file is that stream (/dev/stdout, /dev/fd/2, or a
+/// redirection target), otherwise -1.
 int ownStream(const struct stat& there)
 {
     for (const int stream : {STDOUT_FILENO, STDERR_FILENO}) {
@@ -32,6 +33,7 @@ int ownStream(const struct stat& there)
     return -1;
 }
 
+/// Writes to a device, a pipe or a standard stream, without a temporary file.
 Status writeDirectly(const std::string& path, const struct stat& there, std::string_view text)
 {
     const int stream = ownStream(there);
@@ -41,13 +43,14 @@ Status writeDirectly(const std::string& path, const struct stat& there, std::str
     return {};
 }
 
-/// The file itself where `path` is a link to it: the link stays.
+/// Returns the real path, so that replacing a file preserves a symlink to it. Returns `path` if it cannot be resolved.
 std::string behindLinks(const std::string& path)
 {
     const std::unique_ptr<char, decltype(&std::free)> real(::realpath(path.c_str(), nullptr), &std::free);
     return real ? std::string(real.get()) : path;
 }
 
+/// Writes `text` to `path`. If `text` is nullptr, only checks that the path is writable.
 Status write(const std::string& path, const std::string* text)
 {
     struct stat old { };
@@ -61,8 +64,8 @@ Status write(const std::string& path, const std::string* text)
     if (exists && (!S_ISREG(old.st_mode) || ownStream(old) >= 0))
         return text != nullptr ? writeDirectly(path, old, *text) : Status{};
     if (exists && ::access(path.c_str(), W_OK) != 0)
-        return systemError(path); // who protected a report from writing means it, though its folder would allow this
-    // A missing folder is more likely a typing mistake than a wish.
+        return systemError(path); // Respect a read-only file, although a rename could replace it.
+    // Don't create a missing folder: it is more likely a typo.
     if (const auto folder = folderOf(behindLinks(path));
         ::access(folder.empty() ? "." : folder.c_str(), W_OK | X_OK) != 0)
         return systemError(path);

@@ -1,6 +1,6 @@
 #pragma once
 
-// A file that the program writes because the user asked for it: a report.
+// Safely writes output files that the user has requested, such as reports.
 
 #include "base/result.h"
 
@@ -9,12 +9,11 @@
 
 namespace halab::app {
 
-/// Puts `text` where `path` says. The file that stood there stays until the new one is whole: it is written beside it,
-/// synced, and renamed. A device, a pipe or this process's own output (/dev/stdout) is written to directly.
-/// The error is the system's, with the path.
+/// Writes `text` to `path` atomically: a temporary file next to it is written, synced and renamed. Devices, pipes and
+/// this process's own output (/dev/stdout) are written directly. An error has the path and the system's message.
 Status writeReportFile(const std::string& path, std::string_view text);
 
-/// Whether that can begin at all, without touching what is there.
+/// Checks that writeReportFile() could write to `path`, without changing anything.
 Status checkReportFile(const std::string& path);
 
 } // namespace halab::app

@@ -17,8 +17,8 @@ namespace halab::app::terminal {
 
 namespace {
 
-int lostFor = 0; ///< the system's reason why standard output takes no more
-std::FILE* liveStream = nullptr; ///< where a live line stands
+int lostFor = 0; ///< The errno of the first failed write to standard output, or 0.
+std::FILE* liveStream = nullptr; ///< The stream that shows a status line, or nullptr.
 
 void write(std::FILE* stream, std::string_view text)
 {
@@ -56,9 +56,9 @@ void begin()
 {
     for (const int stream : {STDIN_FILENO, STDOUT_FILENO, STDERR_FILENO})
         if (::fcntl(stream, F_GETFD) == -1)
-            (void)::open("/dev/null", O_RDONLY); // the lowest number that is free, which is this one
+            (void)::open("/dev/null", O_RDONLY); // open() uses the lowest free descriptor, which is `stream`.
     std::signal(SIGPIPE, SIG_IGN);
-    std::signal(SIGXFSZ, SIG_IGN); // so is a limit of this user's files
+    std::signal(SIGXFSZ, SIG_IGN); // Exceeding the file size limit also becomes a write error.
 }
 
 void line(std::string_view text)

@@ -1,41 +1,44 @@
 #pragma once
 
-// The one place where the program writes for a terminal: the subcommands, their errors and their help pages.
+// All terminal output goes through these functions: results of subcommands, errors and help pages.
 //
-// Texts from outside (names of alerts, answers of receivers, a lab's title) may hold anything. Here they stay texts:
-// base/visible.h spells out what would steer a terminal, and a new line in a text cannot begin a line of ours.
-// What cannot be written is noticed: a program whose output is lost did not succeed.
+// External text (alert names, responses of receivers, lab titles) is untrusted. Control characters are escaped with
+// base/visible.h, and an embedded newline cannot forge an output line. Write errors are tracked, because a program
+// whose output was lost has not succeeded.
 
 #include <string>
 #include <string_view>
 
 namespace halab::app::terminal {
 
-/// First thing in main: a reader that goes away (`| head -1`) is an error of writing, not the end of the process, and
-/// a standard stream that was closed is not mistaken for the next file that is opened.
+/// Prepares the standard streams; call it first in main(). A closed pipe (`| head -1`) then causes a write error
+/// instead of killing the process, and the descriptor of a closed standard stream is not reused for the next opened
+/// file.
 void begin();
 
-/// To standard output. A live line that stands there is replaced.
+/// Prints one line to standard output, replacing any status line.
 void line(std::string_view text);
-/// Each line of `text` as a line of its own behind `indent`: a paragraph, a list of complaints.
+/// Prints each line of `text` to standard output, prefixed with `indent`.
 void lines(std::string_view indent, std::string_view text);
-/// Whole pages as they are: help, the report of rule tests.
+/// Prints preformatted multi-line text, such as help or a test report, to standard output.
 void page(std::string_view text);
-/// Shown until something else is: only where standard output is a terminal.
+/// Shows a temporary status line, which the next output replaces. Call it only if standard output is a terminal.
 void live(std::string_view text);
-/// The same on standard error, where that is a terminal: beside output that goes to a file.
+/// Like status(), but on standard error, which must be a terminal. Useful when standard output is redirected.
 void liveError(std::string_view text);
 
-/// To standard error: `halab run: error: message`. Further lines of the message are indented.
+/// Prints `halab run: error: message` to standard error, with secrets redacted and continuation lines indented.
 void error(std::string_view program, std::string_view message);
-/// Pages for standard error, such as the complaints of rule tests or a node's log, whose lines escape by themselves.
+/// Prints preformatted multi-line text, such as test failures or a node's log, to standard error. The caller must
+/// escape newlines within values.
 void errorPage(std::string_view text);
-/// The same for a page whose colours tell something: those of alert_texts.h stay, and nothing else that steers.
+/// Like errorPage(), but lets the colour codes of alert_texts.h through. Other control sequences are still escaped.
 void colouredErrorPage(std::string_view text);
 
-/// Standard output took something no more: nobody reads, or the disk is full.
+/// Returns true if a write to standard output has failed, for example on a closed pipe or a full disk.
 bool isLost();
-/// Last thing in main: the exit code, 2 with a sentence where it was 0 and the output is lost.
+/// Returns the final exit code; call it last in main(). If output has failed, prints an error and turns a `code` of 0
+/// into 2.
 int finish(int code);
 
 } // namespace halab::app::terminal

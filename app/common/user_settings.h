@@ -1,11 +1,13 @@
 #pragma once
 
+// Access to the settings that the GUI and the command line share.
+
 #include <QCoreApplication>
 #include <QSettings>
 
 namespace halab::app {
 
-/// The settings of the window, also for the command line, which has not named itself to Qt.
+/// Returns the GUI's settings. Also works in the command-line program, which sets no organization name.
 inline QSettings userSettings()
 {
     const auto name = QStringLiteral("halab");

@@ -16,10 +16,10 @@ namespace halab::app {
 namespace zipped_lab {
 
 constexpr std::size_t filesMax = 1000, bytesMax = 16UL * 1024 * 1024;
-constexpr qsizetype keptMax = 24; ///< as many as there are recent clusters
+constexpr qsizetype keptMax = 24; ///< Matches the length of the list of recent clusters.
 constexpr std::string_view labFile = "/lab.yaml";
 
-/// Where the lab is among the files: empty, or "/labs/first".
+/// Returns the lab's folder within the zip, such as "/labs/first", or an empty string for the root.
 Result<std::string> placeIn(const Unzipped& zip)
 {
     std::vector<std::string> places;

@@ -1,13 +1,16 @@
 #pragma once
 
+// Unpacks labs that are distributed as zip files.
+
 #include "base/result.h"
 
 #include <string>
 
 namespace halab::app {
 
-/// The folder of the one lab in a zip, unpacked below the user's data. The same zip gives the same folder; only those
-/// that were unpacked last are kept. NotFound where the zip has no lab.yaml: it may still describe a cluster.
+/// Unpacks a zip with one lab into the user's data folder and returns the lab's folder. The same zip gives the same
+/// folder; only the most recently unpacked ones are retained. Fails with NotFound if the zip has no lab.yaml, in which
+/// case it may still describe a cluster.
 Result<std::string> unpackLab(const std::string& zip);
 
 } // namespace halab::app
