@@ -1,4 +1,4 @@
-// halab lint LAB…: reads labs in each of their timings, and says what experience has against their values.
+// halab lint LAB…: loads labs with each of their timings, and reports errors and values that cause trouble in practice.
 
 #include "cli/advice.h"
 
@@ -28,7 +28,8 @@ namespace halab::app {
 
 namespace advice_command_detail {
 
-/// As lab.yaml lists them, also where it has mistakes. One empty name stands for the first, whatever it is.
+/// Returns the timing names in lab.yaml, even if the lab is otherwise invalid. If there are none, returns one empty
+/// name, which selects the default timing.
 std::vector<std::string> timingsOf(const Disk& disk, const std::string& folder)
 {
     std::vector<std::string> names;
@@ -39,7 +40,7 @@ std::vector<std::string> timingsOf(const Disk& disk, const std::string& folder)
     return names.empty() ? std::vector<std::string>(1) : names;
 }
 
-/// What keeps a node from starting with the lab, in its configuration files. False if there is any.
+/// Prints the configuration errors that would keep a node from starting with the lab. Returns false if there are any.
 bool adviseOnFiles(const Disk& disk, const std::string& folder)
 {
     auto nodes = lab::loadNodes(disk, folder).value_or(std::vector<lab::NodeSpec>());
@@ -76,7 +77,7 @@ std::string mistakeLines(Error error, const std::string& file)
 bool lintLab(const Disk& disk, const std::string& folder)
 {
     const auto file = folder + "/lab.yaml";
-    std::set<std::string> said; // by several timings, once
+    std::set<std::string> said; // Avoids repeating a message for each timing.
     const auto say = [&](const std::string& text) {
         if (said.insert(text).second)
             terminal::line(text);

@@ -15,7 +15,7 @@ namespace asking_detail {
 
 bool isSomebodyThere() { return ::isatty(STDIN_FILENO) != 0 && ::isatty(STDERR_FILENO) != 0; }
 
-/// Only a yes is one.
+/// Prompts for permission to query `servers`. Anything but an explicit yes counts as no.
 bool askUser(const std::vector<running::Further>& servers)
 {
     terminal::errorPage("These servers also belong to the cluster:\n" + listOf(servers) + "Ask them, too? [y/N] ");

@@ -1,7 +1,7 @@
 #pragma once
 
-// What all subcommands share that take the addresses of running servers: their flags, and the question whether those
-// may be asked, too, that the servers name.
+// Shared code of the subcommands that take addresses of running servers: their flags, querying the servers, and the
+// prompt for permission to also query the servers discovered through them.
 
 #include "base/flags.h"
 #include "cli/commands.h"
@@ -13,26 +13,30 @@
 namespace halab::app {
 
 struct AskingOptions {
-    bool follows = false; ///< asks whom the servers name without a question
-    std::string clientFile{}; ///< of --http.config.file
+    bool follows = false; ///< --follow: query discovered servers without prompting.
+    std::string clientFile{}; ///< The value of --http.config.file.
 
     void bindTo(Flags& flags);
 };
 
-/// An address, or HOST:PORT where no file is called so. askServers() says what the second one lacks.
+/// Returns true for a server URL, and for HOST:PORT if no file has that name. queryServers() reports the missing scheme
+/// of the latter.
 bool isMeantAsAddress(const std::string& word);
 
-/// Looks at the cluster. On a terminal the user is asked about further servers; who is not asked is in `unasked`.
+/// Queries the running servers at `addresses`. On a terminal, prompts before querying servers discovered through them.
+/// The result lists the discovered servers that were not queried.
 Result<SeenCluster> askServers(const std::vector<std::string>& addresses, const AskingOptions& options);
 
-/// "  http://alertmanager-2:9093, named by prometheus-1", a line each.
+/// Returns one line per server, such as "  http://alertmanager-2:9093, named by prometheus-1".
 std::string listOf(const std::vector<running::Further>& servers);
 
-/// Writes the twin of running servers, to be opened as a lab. Says on standard error what it has left out.
+/// Writes a copy of the running cluster as a lab and returns its folder. Lists the omitted servers on standard error.
+/// `notes` receives remarks about the copy.
 Result<std::string> copyServers(
     const std::vector<std::string>& addresses, const AskingOptions& options, std::vector<std::string>& notes);
 
-/// `halab http://prometheus-1:9090 … [flags of the window]`: opens the twin in the window.
+/// Runs `halab http://prometheus-1:9090 … [window flags]`: copies the running cluster and opens the copy in the GUI.
+/// Returns the exit code.
 int rehearse(const Arguments& arguments);
 
 } // namespace halab::app

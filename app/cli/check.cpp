@@ -1,4 +1,4 @@
-// halab check PATH…: what is not highly available in a deployment, said as a compiler would.
+// halab check PATH…: reports the high-availability problems of a deployment as compiler-style diagnostics.
 
 #include "running/check.h"
 
@@ -41,7 +41,7 @@ constexpr char about[] =
     "reads "
     "from them, a few requests a second. Exit code: 0 no errors, 1 errors or a broken file, 2 nothing could be read.";
 
-/// Lines of at most 100 columns.
+/// Returns `prefix` and `text`, wrapped at 100 columns, with continuation lines indented.
 std::string paragraph(std::string_view head, std::string_view text)
 {
     constexpr std::size_t columns = 100;
@@ -78,6 +78,7 @@ std::string describeCause(std::string_view name)
     return reasonOf(lab::drill::findExcuse(name));
 }
 
+/// Prints the explanation of the named rules and causes, or of all rules if `names` is empty. Returns the exit code.
 int explain(std::vector<std::string> names)
 {
     for (auto& name : names)
@@ -98,7 +99,7 @@ int explain(std::vector<std::string> names)
     return 0;
 }
 
-/// What lies below the paths; a lab, by its name or folder, as the nodes that it starts.
+/// Reads the deployment under the given paths. A lab, given by name or folder, is read as the nodes that it starts.
 Result<deploy::Reading> read(const Disk& disk, std::vector<std::string> names)
 {
     if (names.empty())
@@ -113,12 +114,12 @@ Result<deploy::Reading> read(const Disk& disk, std::vector<std::string> names)
     auto deployment = deploy::readLabFolder(disk, *lab);
     HALAB_TRY(deployment);
     deploy::Reading out;
-    out.files = std::move(files->texts); // their comments may allow a rule
+    out.files = std::move(files->texts); // Their comments may suppress a rule.
     out.deployment = std::move(*deployment);
     return out;
 }
 
-/// Takes out what a lab has wrong on purpose, and names those rules.
+/// Removes the findings of rules that a lab breaks on purpose. Returns the IDs of those rules, separated by commas.
 std::string takeMeant(
     const Disk& disk, const std::vector<std::string>& names, std::vector<deploy::lint::Finding>& findings)
 {
@@ -131,6 +132,7 @@ std::string takeMeant(
     return out;
 }
 
+/// Checks the files or the lab in `names` and prints the findings. Returns the exit code.
 int check(const std::vector<std::string>& names, const CheckOutput& output)
 {
     const auto machine = makeMachineHost();
@@ -162,7 +164,7 @@ int check(const std::vector<std::string>& names, const CheckOutput& output)
     return tellFindings(reading, findings, {.accepted = *accepted, .meant = meant}, output);
 }
 
-/// `--explain=RULE` is `--explain RULE`.
+/// Splits `--explain=RULE` into `--explain RULE`.
 Arguments spread(const Arguments& arguments)
 {
     constexpr std::string_view start = "--explain=";

@@ -13,7 +13,8 @@ namespace halab::app {
 
 namespace check_output {
 
-/// The file with accepted findings: beside what is checked, or in a folder above it, up to that of the repository.
+/// Searches for .halab.yaml from the path `name` upwards, as far as the repository root. Returns its path, or an empty
+/// string.
 std::string findAccepted(const Disk& disk, const std::string& name)
 {
     const auto start = disk.follow(name);
@@ -43,7 +44,7 @@ std::string subjectOf(const deploy::Deployment& deployment)
     return members == 0 ? left : servers == 0 ? right : left + " and " + right;
 }
 
-/// "1 error and 2 warnings"; what is milder than `failOn` is left out.
+/// Returns a text such as "1 error and 2 warnings". Omits severities below `failOn`.
 std::string countedFindings(const std::vector<deploy::lint::Finding>& findings, deploy::lint::Severity failOn)
 {
     using deploy::lint::Severity;
@@ -69,7 +70,7 @@ std::string AcceptedFile::pathOf(const Disk& disk, const std::string& name) cons
 {
     const auto real = disk.follow(name);
     const std::string_view rest = real ? deploy::below(folder, real->path) : std::string_view();
-    return rest.empty() ? deploy::tidyPath(name) : std::string(rest); // an address is no file
+    return rest.empty() ? deploy::tidyPath(name) : std::string(rest); // `name` may be an address rather than a file.
 }
 
 Result<AcceptedFile> readAcceptedFile(const Disk& disk, const std::vector<std::string>& names)
@@ -134,7 +135,7 @@ int tellFindings(const deploy::Reading& reading, const std::vector<deploy::lint:
     const std::string reasons = countedFindings(findings, output.failOn);
     if (reasons.empty() && reading.errors.empty())
         return 0;
-    // What a broken file would say is not known, and may be worse.
+    // An unreadable file fails the check, because it may hide worse problems.
     const std::string broken = counted(reading.errors.size(), "file", "files") + " that cannot be read";
     std::string sum = reasons.empty() ? broken : reasons + " in " + subjectOf(deployment);
     if (!reasons.empty() && !reading.errors.empty())

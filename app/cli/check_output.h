@@ -1,6 +1,6 @@
 #pragma once
 
-// How `halab check` tells its findings, whether they come from files or from running servers.
+// Filters and prints the findings of `halab check`, whether they come from files or from running servers.
 
 #include "base/result.h"
 #include "check/accepted.h"
@@ -13,28 +13,32 @@
 namespace halab::app {
 
 struct CheckOutput {
-    std::string format = "text"; ///< of deploy::lint::formats
+    std::string format = "text"; ///< A name from deploy::lint::formats.
+    /// Findings of this severity or a higher one give exit code 1.
     deploy::lint::Severity failOn = deploy::lint::Severity::Error;
 };
 
-/// Names of rules whose findings were taken out.
+/// The rules whose findings were removed, as comma-separated IDs.
 struct PassedOver {
-    std::string accepted{}; ///< by the team
-    std::string meant{}; ///< by a lab, which is wrong on purpose
+    std::string accepted{}; ///< Accepted in .halab.yaml.
+    std::string meant{}; ///< Broken on purpose by a lab.
 };
 
+/// A parsed .halab.yaml, which lists the findings that a team has accepted.
 struct AcceptedFile {
-    std::string folder{}; ///< where it lies; empty = there is none
+    std::string folder{}; ///< The folder that contains the file. Empty if no file was found.
     std::vector<deploy::lint::Accepted> entries{};
 
-    /// A file or a folder as the entries name it.
+    /// Returns the path `name` as the entries would write it: relative to `folder` if it is inside, otherwise only
+    /// normalized.
     std::string pathOf(const Disk& disk, const std::string& name) const;
 };
 
-/// The .halab.yaml that holds for these paths or addresses.
+/// Finds and parses the .halab.yaml that applies to these paths or addresses.
 Result<AcceptedFile> readAcceptedFile(const Disk& disk, const std::vector<std::string>& names);
 
-/// Takes out what the team has accepted in its .halab.yaml. Says what is wrong with that file, and returns the rules.
+/// Removes the findings accepted in .halab.yaml and returns their rule IDs, separated by commas. Reports problems with
+/// that file's entries on standard error.
 Result<std::string> takeAccepted(const Disk& disk, const std::vector<std::string>& names,
     const deploy::Reading& reading, std::vector<deploy::lint::Finding>& findings);
 
@@ -43,7 +47,7 @@ Result<std::string> takeAccepted(const Disk& disk, const std::vector<std::string
 int tellFindings(const deploy::Reading& reading, const std::vector<deploy::lint::Finding>& findings,
     const PassedOver& told, const CheckOutput& output);
 
-/// To standard error; returns the exit code 2.
+/// Prints `message` to standard error and returns exit code 2.
 int complainOfCheck(const std::string& message);
 
 } // namespace halab::app

@@ -1,6 +1,6 @@
 #pragma once
 
-// halab check http://…: asks running servers, and judges what they say.
+// halab check http://…: queries running servers and checks their configuration and state.
 
 #include "cli/asking.h"
 #include "cli/check_output.h"
@@ -10,7 +10,7 @@
 
 namespace halab::app {
 
-/// The exit code of `halab check`.
+/// Checks the servers at `addresses`, prints the findings and returns the exit code of `halab check`.
 int checkRunning(const std::vector<std::string>& addresses, const AskingOptions& options, const CheckOutput& output);
 
 } // namespace halab::app

@@ -1,4 +1,4 @@
-// halab draw PATH --to=FILE: the picture of a lab or a deployment, for a runbook or a slide.
+// halab draw PATH --to=FILE: draws the topology of a lab or a deployment, for a runbook or a slide.
 
 #include "cli/draw.h"
 
@@ -75,7 +75,7 @@ int drawPicture(const Arguments& arguments, const PaintPng& png)
         ::setenv("QT_QPA_PLATFORM", "offscreen", 1);
         auto words = arguments;
         words.insert(words.begin(), "draw");
-        openWindow(words); // it returns only if it fails, and has said why
+        openWindow(words); // Returns only on failure, after printing the error.
         return exitUnknown;
     }
     if (language != "en")

@@ -1,5 +1,7 @@
 #pragma once
 
+// The `halab draw` subcommand, shared by the halab and halab-window executables.
+
 #include "base/result.h"
 #include "cli/commands.h"
 #include "cluster/picture/sheet.h"
@@ -8,9 +10,11 @@
 
 namespace halab::app {
 
+/// Renders a diagram and returns the bytes of the PNG file.
 using PaintPng = std::function<Result<std::string>(const lab::picture::Sheet& sheet, bool isDark)>;
 
-/// `halab draw`, in both programs. `halab` has no fonts and so no `png`: for one it becomes halab-window.
+/// Runs `halab draw` and returns the exit code. The halab executable has no fonts and passes an empty `renderPng`; for
+/// PNG output the process is then replaced by halab-window.
 int drawPicture(const Arguments& arguments, const PaintPng& png);
 
 } // namespace halab::app

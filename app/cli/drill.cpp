@@ -1,4 +1,4 @@
-// halab drill PATH…: tries each failure on a simulated copy of a deployment, and says which promises break.
+// halab drill PATH…: tries each failure on a simulated copy of a deployment, and reports which promises break.
 
 #include "base/flags.h"
 #include "base/text.h"
@@ -39,6 +39,7 @@ constexpr char about[] =
     "judged.";
 
 struct Request {
+    /// Paths, a lab name, or addresses of running servers.
     std::vector<std::string> names;
     std::string format = "text", timing, saveTo;
     AskingOptions asking;
@@ -113,7 +114,7 @@ void showProgress(std::size_t done, std::size_t all, const std::string& what)
             std::to_string(done) + " of " + std::to_string(all) + " " + what);
 }
 
-/// Marks what the team has accepted, and says which entries were of no use.
+/// Records in `output` which findings .halab.yaml accepts, and warns about entries that match no finding.
 void takeAccepted(const Disk& disk, const AcceptedFile& file, const Request& request, DrillOutput& output)
 {
     using deploy::lint::isMeantBy;
@@ -137,7 +138,8 @@ void takeAccepted(const Disk& disk, const AcceptedFile& file, const Request& req
     }
 }
 
-/// "notified-kill-prometheus-1.halab": the same finding has the same file in each drill.
+/// Returns a file name such as "notified-kill-prometheus-1.halab" and reserves it in `usedNames`. A finding gets the
+/// same name in every drill.
 std::string fileNameFor(std::string id, std::set<std::string>& taken)
 {
     constexpr std::size_t lettersMax = 120;
@@ -154,7 +156,7 @@ Status saveRecordings(const lab::drill::Scenario& scenario, const std::string& f
 {
     const auto& findings = output.drilled.report.findings;
     std::set<std::string> taken;
-    std::vector<std::pair<std::string, std::string>> files; // path and content of each finding
+    std::vector<std::pair<std::string, std::string>> files; // Path and content of each recording.
     for (std::size_t i = 0; i < findings.size(); ++i) {
         showProgress(i, findings.size(), "recordings");
         const auto step = beginRecording(scenario, findings[i].run, findings[i].headline);
@@ -175,7 +177,7 @@ Status saveRecordings(const lab::drill::Scenario& scenario, const std::string& f
     return {};
 }
 
-/// Before the drill, which takes its time.
+/// Creates the --save folder and checks that it is writable, so that an error shows before the lengthy drill.
 Status prepareFolder(const std::string& folder)
 {
     if (!QDir().mkpath(QString::fromStdString(folder)))

@@ -18,7 +18,7 @@ namespace drill_output {
 using deploy::lint::compilerPlace;
 using lab::drill::Cell, lab::drill::Finding, lab::drill::promises, lab::drill::Report, lab::drill::Row;
 
-/// The avoidable findings that nobody has accepted, those with one cause together.
+/// Returns the indexes of the avoidable findings that are not accepted, grouped by cause.
 std::vector<std::vector<std::size_t>> openFindings(const DrillOutput& output)
 {
     const auto& drilled = output.drilled;
@@ -47,7 +47,7 @@ std::string paragraph(const std::string& head, std::string_view text)
     return deploy::lint::wrappedLines(head, visibleLine(text));
 }
 
-/// "If prometheus-1 is killed: The receiver pager does not get the alert DiskFull."
+/// Returns a sentence such as "If prometheus-1 is killed: The receiver pager does not get the alert DiskFull."
 std::string sentenceOf(const Finding& finding)
 {
     if (finding.run.failures.empty())
@@ -87,7 +87,8 @@ std::string causeText(const deploy::Cause& cause)
     return out + paragraph("         ", cause.repair->tried);
 }
 
-/// "halab findings/once-nothing.halab (the story begins at 03:51)"
+/// Returns the command that opens a finding's recording: "halab findings/once-nothing.halab (the story begins at
+/// 03:51)".
 std::string watchText(const DrillOutput& output, std::size_t finding)
 {
     const auto from = clockText(output.drilled.report.findings[finding].storyBegins);
@@ -99,7 +100,7 @@ std::string recordingText(const DrillOutput& output, std::size_t finding)
     return output.recordings.contains(finding) ? "  Watch: " + watchText(output, finding) + "\n" : "";
 }
 
-/// The story of the first one, the cause of all, and a line for each of the others.
+/// Formats findings that share a cause: the story of the first one, the cause, and one line for each of the others.
 std::string findingsText(const DrillOutput& output, const std::vector<std::size_t>& alike)
 {
     const auto& findings = output.drilled.report.findings;
@@ -134,7 +135,8 @@ std::string cellText(const Cell& cell)
     return "!" + word("broken");
 }
 
-/// Failures stand last, since they may be of any length. Of the many pairs only those that break a promise.
+/// Formats the table of verdicts by failure and promise. The failure is the last column, since it can have any length.
+/// Pairs of failures are numerous, so they are listed only if they break a promise.
 std::string tableText(const Report& report)
 {
     std::vector<std::array<std::string, promises.size() + 1>> lines(1);
@@ -176,7 +178,7 @@ std::string listText(const std::string& title, const std::vector<std::string>& s
     return out;
 }
 
-/// The findings that fail nothing, and what the drill took for granted.
+/// Returns titled lists of the accepted findings, the unavoidable findings and the drill's assumptions.
 std::vector<std::pair<std::string, std::vector<std::string>>> notesOf(const DrillOutput& output)
 {
     const Report& report = output.drilled.report;
@@ -195,6 +197,7 @@ std::vector<std::pair<std::string, std::vector<std::string>>> notesOf(const Dril
 
 std::string verdictText(const Report& report) { return paragraph("", report.headline) + paragraph("", report.summary); }
 
+/// Formats the end of the report: the notes, what was not tried, and the run counts.
 std::string limitsText(const DrillOutput& output)
 {
     std::string out;
@@ -328,7 +331,7 @@ std::string asJson(const DrillOutput& output)
     return out.endObject().take() + "\n";
 }
 
-/// To code scanning, a promise is a rule.
+/// Returns the promise named `id` as a lint rule, which is what code-scanning formats expect.
 const deploy::lint::Rule* promiseRule(std::string_view id)
 {
     static const auto meanings = [] {
@@ -350,6 +353,7 @@ const deploy::lint::Rule* promiseRule(std::string_view id)
     return &rules.at(indexOf(*lab::drill::promiseNamed(id)));
 }
 
+/// Converts the drill result to the common input of the SARIF, GitHub and JUnit writers.
 deploy::lint::Listing listingOf(const DrillOutput& output)
 {
     const Report& report = output.drilled.report;

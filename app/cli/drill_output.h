@@ -1,7 +1,7 @@
 #pragma once
 
-// What `halab drill` prints, in the formats of `halab check`. Nothing in it depends on the machine or its clock, and
-// the user's texts stay text.
+// Formats the result of `halab drill` in the output formats of `halab check`. The output does not depend on the machine
+// or its clock, and user-supplied text is escaped.
 
 #include "analysis/causes/drilled.h"
 
@@ -14,14 +14,15 @@ namespace halab::app {
 struct DrillOutput {
     deploy::Drilled drilled;
     lab::drill::Options options = {};
-    deploy::Place place = {}; ///< for a finding that has none of its own
-    std::map<std::size_t, std::string> accepted = {}; ///< the team's reasons, by the place in Report::findings
-    std::map<std::size_t, std::string> recordings = {}; ///< files, likewise
+    deploy::Place place = {}; ///< Used for findings without a source location.
+    std::map<std::size_t, std::string> accepted = {}; ///< Reasons from .halab.yaml, by index in DrillReport::findings.
+    std::map<std::size_t, std::string> recordings = {}; ///< Saved recordings, by index in DrillReport::findings.
     bool isInterrupted = false;
 
-    /// 0, 1 or 2. An interrupted drill that has found nothing is no pass.
+    /// Returns 0 (pass), 1 (an avoidable finding that is not accepted) or 2 (inconclusive). An interrupted drill
+    /// without findings is inconclusive.
     int exitCode() const;
-    /// `format` is one of deploy::lint::formats.
+    /// Returns the report in `format`, a name from deploy::lint::formats.
     std::string printed(std::string_view format) const;
 };
 

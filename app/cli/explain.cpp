@@ -1,4 +1,4 @@
-// halab explain PATH…: why two notifications came, or none, from what Alertmanagers left behind.
+// halab explain PATH…: explains duplicate or missing notifications from the logs and state files of Alertmanagers.
 
 #include "base/flags.h"
 #include "base/rfc3339.h"
@@ -23,7 +23,8 @@ constexpr char about[] =
     "Prometheus the alerts that it could not send. It reads up to 200 files with 256 MiB together. Exit code: 0 "
     "success, 2 a file cannot be read.";
 
-/// RFC 3339, or as much of it as people write: what is missing is 0, and UTC.
+/// Registers a flag that takes an RFC 3339 time. An omitted time of day or seconds field is zero, and the default zone
+/// is UTC.
 void bindTime(Flags& flags, const std::string& name, Time& out, const std::string& help)
 {
     const auto read = [&out](std::string_view given) -> Status {

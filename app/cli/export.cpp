@@ -1,4 +1,4 @@
-// halab export LAB|FOLDER: a lab, or a deployment that somebody has already, as files for real servers.
+// halab export LAB|FOLDER: writes a lab or an existing deployment as files for real servers.
 
 #include "analysis/cluster/pictured_export.h"
 #include "analysis/cluster/server_node.h"
@@ -43,7 +43,7 @@ void listTargets()
             std::string(target.name) + std::string(22 - target.name.size(), ' ') + std::string(target.about));
 }
 
-/// A lab by its name or folder; else whatever is found below a path.
+/// Reads the lab with this name or folder, or otherwise the deployment under this path.
 Result<deploy::Deployment> read(const std::string& name)
 {
     const auto machine = makeMachineHost();
@@ -118,7 +118,8 @@ void report(const deploy::Export& what, const Saved& saved, const std::string& f
     terminal::line("README.md explains how to start it and how to test it.");
 }
 
-/// A line for each promise, for somebody who waits.
+/// Tests the export in the simulated world and returns it with the outcomes. On a terminal, prints a progress line for
+/// each promise.
 deploy::Export triedAloud(deploy::Export what)
 {
     std::size_t said = 0;
@@ -197,7 +198,7 @@ int exportLab(const Arguments& arguments)
         return complain(made.error());
     const FolderState state = stateOfFolder(folder);
     const bool isOlder = !mayReplace && state == FolderState::HoldsExport;
-    if (wantsTrial && !isOlder && state != FolderState::Taken) // else nothing is written
+    if (wantsTrial && !isOlder && state != FolderState::Taken) // Skip the trial if saving is going to fail.
         made = detail::triedAloud(std::move(*made));
     const auto saved = saveExport(*made, folder, mayReplace);
     if (!saved)

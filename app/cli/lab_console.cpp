@@ -30,6 +30,7 @@ namespace halab::app {
 
 namespace lab_console_detail {
 
+/// The text to print in response to a console command (possibly empty), or the reason for rejecting it.
 using Said = Result<std::string>;
 using Target = lab::Fault::Target;
 
@@ -37,7 +38,8 @@ tl::unexpected<Error> refuse(std::string sentence) { return fail(ErrorKind::Inva
 
 Said said(const Status& status) { return status ? Said() : refuse(status.error().message + "."); }
 
-/// "block.port NODE NODE PORT"; empty for a fault that only lab files can say.
+/// Returns the syntax of a fault's command, such as "block.port NODE NODE PORT". Empty if the fault is available only
+/// in lab files.
 std::string usageOf(const lab::Fault& fault)
 {
     const bool isOfNode = fault.target == Target::Node || fault.target == Target::Clock;
@@ -64,7 +66,7 @@ Said perform(lab::Session& session, const lab::Fault& fault, const std::string& 
     return said(session.perform(command, lab::Actor::Student));
 }
 
-/// To all Alertmanagers, again and again, as a Prometheus would.
+/// Posts an alert to all Alertmanagers and keeps resending it, as a Prometheus would.
 Said fire(lab::Session& session, const std::string& rest)
 {
     const auto labels = readNamedAlert(rest);
@@ -150,7 +152,7 @@ Said redesign(lab::Session& session, const lab::Redesign& change, const std::str
     return result ? Said(result->empty() ? "" : done + *result + ".") : refuse(result.error().message + ".");
 }
 
-/// "NAME PLACE", or only the first.
+/// Splits `text` into its first word and the remainder, which may be empty.
 std::pair<std::string, std::string> twoWords(const std::string& text)
 {
     const auto blank = std::min(text.find(' '), text.size());
@@ -184,7 +186,7 @@ Said add(lab::Session& session, const std::string& word)
     return name ? Said("Added " + *name + ".") : refuse(name.error().message + ".");
 }
 
-/// A folder that `run` and the window open again.
+/// Saves the lab as a folder that `halab run` and the GUI can open.
 Said save(const lab::Session& session, const std::string& folder)
 {
     const auto machine = makeMachineHost();
@@ -202,7 +204,7 @@ Said save(const lab::Session& session, const std::string& folder)
     return written ? Said("Saved to " + folder + ".") : refuse(written.error().toString() + ".");
 }
 
-/// The lab as it is now, as files for real servers.
+/// Exports the lab in its current state as files for real servers.
 Said exportTo(const lab::Session& session, const std::string& rest)
 {
     std::istringstream words(rest);
@@ -306,7 +308,6 @@ Result<std::string> LabConsole::obey(lab::Session& session, const std::string& l
     return verb == "help" ? detail::Said(all) : detail::refuse("There is no command “" + verb + "”.\n" + all);
 }
 
-/// The current step begins again, or the lab does it.
 Result<std::string> LabConsole::repeat(const lab::Session& session, bool solve)
 {
     if (session.runner().currentStep() < 0)
@@ -318,7 +319,6 @@ Result<std::string> LabConsole::repeat(const lab::Session& session, bool solve)
     return {};
 }
 
-/// Those of the current step, or of the last one before it that has some.
 Result<std::string> LabConsole::chart(lab::Session& session)
 {
     std::vector<lab::StepChart> charts;
@@ -329,7 +329,7 @@ Result<std::string> LabConsole::chart(lab::Session& session)
         return lab_console_detail::refuse("No step has offered a chart so far.");
     for (const auto& one : charts)
         printChart(session, one);
-    m_waitsUntil = session.world().now() + std::chrono::milliseconds{500}; // for the answers
+    m_waitsUntil = session.world().now() + std::chrono::milliseconds{500}; // Allow time for the query responses.
     return {};
 }
 
@@ -351,8 +351,10 @@ bool LabConsole::isBusy() const
     const auto& runner = session.runner();
     if (session.world().now() < m_waitsUntil || runner.isFinished())
         return true;
-    // Nobody watches who could type the next line at the right moment.
-    const bool awaitsStep = runner.currentStep() < 0 && !session.exercise().isCluster(); // or its last checks
+    // In a simulation or a script, nobody can choose the moment for the next line, so wait until the lab is ready for
+    // it.
+    // Also true while the final checks run.
+    const bool awaitsStep = runner.currentStep() < 0 && !session.exercise().isCluster();
     return (isSimulated() || m_lines.isScript()) &&
         (!runner.isReady() || awaitsStep || session.isSolving() || m_pilot.mode() != lab::LabMode::Student);
 }
@@ -367,12 +369,14 @@ Duration LabConsole::patience() const
 
 bool LabConsole::attend()
 {
-    constexpr int linesInARow = 1000; // then the lab has its turn, however much comes
-    const bool isInTurns = isSimulated() || m_lines.isScript(); // what a line has caused is printed before the next
+    constexpr int linesInARow = 1000; // Keeps endless input from starving the lab.
+    // Print the effects of each line before executing the next.
+    const bool isInTurns = isSimulated() || m_lines.isScript();
     for (int i = 0; i < (isInTurns ? 1 : linesInARow) && !m_left && !m_pilot.needsNewRun() && !isBusy(); ++i) {
         const auto line = m_lines.next(isSimulated());
         if (!line) {
-            m_left = isInTurns && m_lines.isOver(); // on real sockets, what comes from outside still counts
+            // On real sockets, external clients can still act after the input ends.
+            m_left = isInTurns && m_lines.isOver();
             break;
         }
         const auto command = trimSpace(*line);

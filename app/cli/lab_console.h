@@ -1,7 +1,7 @@
 #pragma once
 
-// What somebody types while `halab run` waits, or has written into a script: faults, alerts, waits, answers, hints.
-// In the simulated world, lab time passes only while a command lasts.
+// The command interpreter of `halab run`. Executes typed or scripted commands: faults, alerts, waits, answers and
+// hints. In the simulated world, lab time advances only while a command is running.
 
 #include "cli/typed_lines.h"
 #include "lab/pilot/pilot.h"
@@ -13,31 +13,34 @@ namespace halab::app {
 
 class LabConsole {
 public:
-    /// `pilot` has a run whenever this is called.
+    /// `controller` must have an active run whenever the console is used.
     LabConsole(lab::Pilot& pilot, TypedLines lines)
         : m_pilot(pilot)
         , m_lines(std::move(lines))
     {
     }
 
-    /// Does what has been typed so far; in the simulated world it waits for a line. False when the student leaves, when
-    /// the current step has to begin again, and when a script has ended.
+    /// Executes the pending input lines; in the simulated world, blocks until there is one. Returns false if the
+    /// student quits, the current step must restart, or a script has ended.
     bool attend();
-    /// How much lab time may pass at most until attend() is called again.
+    /// Returns the maximum lab time that may pass before the next call of processInput().
     Duration patience() const;
-    /// The line of a script that was refused, with its place.
+    /// Returns the error of a rejected script line, with its location, or success.
     const Status& outcome() const { return m_outcome; }
 
     static std::string help(bool isCluster);
 
 private:
-    /// Does one line and returns what to say to it. Errors are sentences.
+    /// Executes one command and returns the response to print. Error messages are complete sentences.
     Result<std::string> obey(lab::Session& session, const std::string& line);
+    /// Restarts the current step or, if `solve` is true, plays its solution.
     Result<std::string> repeat(const lab::Session& session, bool solve);
+    /// Prints the charts of the current step, or of the latest earlier step that has any.
     Result<std::string> chart(lab::Session& session);
+    /// Delays the next command by a duration of lab time, such as "30s".
     Result<std::string> wait(lab::Session& session, const std::string& span);
     bool isSimulated() const;
-    /// The next line has to wait.
+    /// Returns true while the previous command is still running, so that the next line must wait.
     bool isBusy() const;
 
     lab::Pilot& m_pilot;

@@ -1,4 +1,4 @@
-// halab labs: what there is to play. A shell that completes a lab's name asks here, too.
+// halab labs: lists the available labs. Also provides shell completion for lab names.
 
 #include "base/visible.h"
 #include "cli/commands.h"
@@ -22,10 +22,10 @@ namespace halab::app {
 
 namespace labs_detail {
 
-/// By chapters, in teaching order.
+/// Returns the built-in chapters in teaching order, followed by a chapter with the user's own labs, if any.
 lab::Course wholeCourse()
 {
-    // Completion asks before a command has an event loop, and a machine's host needs one.
+    // Completion runs before the command has created an event loop, which the machine host needs.
     std::optional<QCoreApplication> application;
     int argc = 1;
     char name[] = "halab";
@@ -35,7 +35,7 @@ lab::Course wholeCourse()
     const auto machine = makeMachineHost();
     auto course = lab::findCourse(machine->host().disk(), labsFolder());
     for (auto& chapter : course.chapters)
-        for (auto& one : chapter.exercises) // `halab run` knows a lab by its folder's name
+        for (auto& one : chapter.exercises) // `halab run` identifies a lab by its folder name.
             one.id = QFileInfo(QString::fromStdString(one.folder)).fileName().toStdString();
     lab::Chapter own{.title = "Your own labs", .needs = {}, .exercises = {}};
     for (const auto& folder : ownLabFolders()) {
@@ -56,7 +56,7 @@ std::vector<lab::ExerciseSummary> allLabs()
     return labs;
 }
 
-/// A line a lab: its name, and its title behind the longest name.
+/// Prints one line per lab: its name, padded to `width`, and its title.
 void printLabs(const std::vector<lab::ExerciseSummary>& labs, std::size_t width, const std::string& indent)
 {
     for (const auto& one : labs) {
@@ -121,7 +121,8 @@ int listLabs(const Arguments& arguments)
     for (const auto& chapter : course.chapters)
         for (const auto& one : chapter.exercises)
             width = std::max(width, one.id.size());
-    const bool hasHeadings = isatty(STDOUT_FILENO) == 1 && course.chapters.size() > 1; // a script gets the labs alone
+    // Piped output lists only the labs.
+    const bool hasHeadings = isatty(STDOUT_FILENO) == 1 && course.chapters.size() > 1;
     for (const auto& chapter : course.chapters) {
         if (hasHeadings) {
             if (&chapter != &course.chapters.front())

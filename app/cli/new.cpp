@@ -1,4 +1,4 @@
-// halab new NAME|FOLDER: writes a small lab that works.
+// halab new NAME|FOLDER: writes a small working lab as a starting point.
 
 #include "base/flags.h"
 #include "cli/commands.h"
@@ -18,7 +18,7 @@ int complain(const std::string& message, int code)
     return code;
 }
 
-/// As it has to be typed in a shell.
+/// Returns `word`, quoted if a shell requires it.
 std::string typed(const std::string& word)
 {
     static const QRegularExpression plain(QStringLiteral("\\A[\\w./-]+\\z"));

@@ -14,6 +14,7 @@ namespace halab::app {
 
 namespace {
 
+/// Returns the node that the first argument names. Fails with `usage` if `isWellFormed` is false.
 Result<const lab::NodeSpec*> typedNode(
     const lab::Session& session, const std::vector<std::string>& words, bool isComplete, const std::string& usage)
 {
@@ -29,6 +30,7 @@ std::string pathsOfFiles(const lab::NodeSpec& node)
     return node.files.empty() ? "none" : joined(node.files, ", ", [](const auto& file) { return file.first; });
 }
 
+/// Returns the path of the node's file that `name` identifies, by full path or by trailing components.
 Result<std::string> typedPath(const lab::NodeSpec& node, const std::string& name)
 {
     for (const auto& [path, text] : node.files)
@@ -72,7 +74,7 @@ Result<std::string> showNodeFile(const lab::Session& session, const std::vector<
 
 Result<std::string> changeNodeFile(lab::Session& session, const std::vector<std::string>& words, bool isWhole)
 {
-    constexpr std::uint64_t bytesMax = 4 * 1024 * 1024; // as for any file of a lab
+    constexpr std::uint64_t bytesMax = 4 * 1024 * 1024; // The same limit as for any lab file.
     const auto node = typedNode(session, words, words.size() == (isWhole ? 3U : 4U),
         isWhole ? "edit NODE FILE YOUR-FILE" : "set NODE FILE PATH VALUE");
     HALAB_TRY(node);

@@ -1,7 +1,7 @@
 #pragma once
 
-// The pages Log and Configuration of a node, for `halab run`. Each takes the words behind its command, and returns what
-// to print.
+// The `halab run` commands that show a node's log, and show or change its configuration. Each takes the arguments of
+// its command and returns the text to print.
 
 #include "lab/session.h"
 
@@ -10,13 +10,13 @@
 
 namespace halab::app {
 
-/// NODE
+/// Runs `log NODE`: returns the node's latest log lines.
 Result<std::string> logOfNode(const lab::Session& session, const std::vector<std::string>& words);
-/// NODE [FILE]
+/// Runs `show NODE [FILE]`: returns the file's content or, without FILE, the node's flags and file paths.
 Result<std::string> showNodeFile(const lab::Session& session, const std::vector<std::string>& words);
-/// NODE FILE YOUR-FILE if `isWhole`, else NODE FILE PATH VALUE
+/// Runs `edit NODE FILE YOUR-FILE` if `replacesFile` is true, otherwise `set NODE FILE PATH VALUE`.
 Result<std::string> changeNodeFile(lab::Session& session, const std::vector<std::string>& words, bool isWhole);
-/// NODE NAME=VALUE …; without a value, the flag is removed
+/// Runs `flag NODE NAME=VALUE …`. An empty value removes the flag.
 Result<std::string> changeNodeFlags(lab::Session& session, const std::vector<std::string>& words);
 
 } // namespace halab::app

@@ -1,4 +1,4 @@
-// halab pack: the page with a chosen list of exercises, as a folder for a web server or as a SCORM package.
+// halab pack: writes the web build with a chosen list of exercises, as a folder for a web server or as a SCORM package.
 
 #include "base/flags.h"
 #include "base/visible.h"
@@ -34,7 +34,7 @@ int complain(const std::string& message, int code)
     return code;
 }
 
-/// Empty if nothing is.
+/// Returns a message if the arguments are invalid, otherwise an empty string.
 std::string whatIsWrong(const CoursePack& pack, const std::vector<std::string>& names, const std::string& output)
 {
     if (names.empty())
@@ -51,7 +51,7 @@ std::string whatIsWrong(const CoursePack& pack, const std::vector<std::string>& 
     return {};
 }
 
-/// Prints what `halab lint` says about an own lab, and where it seems to have a secret.
+/// Loads a lab for packing. For a user's own lab, prints its lint diagnostics and warns about likely secrets.
 Result<CoursePack::Lab> readForPack(const Disk& disk, const std::string& name)
 {
     const auto folder = findLab(name);
@@ -73,14 +73,15 @@ Result<CoursePack::Lab> readForPack(const Disk& disk, const std::string& name)
     return lab;
 }
 
-/// Whether `halab pack` has written it.
+/// Returns true if `output` was written by `halab pack`.
 bool isEarlierPack(const Disk& disk, const std::string& output, bool isZip)
 {
-    constexpr std::size_t firstName = 30; // in a .zip
+    constexpr std::size_t firstName = 30; // Where the name of a zip's first entry starts.
     return isZip ? disk.readRange(output, firstName, packListName.size()).value_or("") == packListName
                  : disk.exists(output + "/" + std::string(packListName));
 }
 
+/// Fails unless `output` is missing, an empty folder, or an existing pack that may be replaced.
 Status checkOutput(const Disk& disk, const std::string& output, bool isZip, bool mayReplace)
 {
     const QFileInfo there(QString::fromStdString(output));
@@ -96,7 +97,8 @@ Status checkOutput(const Disk& disk, const std::string& output, bool isZip, bool
     return {};
 }
 
-/// What an earlier pack has listed, and this one does not have, is removed. Other files stay.
+/// Writes `files` into the folder `output` and removes the obsolete files of a previous pack. Leaves unrelated files
+/// alone.
 Status writeFolder(Disk& disk, const std::string& output, const std::vector<ZipEntry>& files)
 {
     const QDir folder(QString::fromStdString(output));

@@ -1,4 +1,4 @@
-// halab replay FILE: what happened in a recorded run, and what two runs of a lab have not in common.
+// halab replay FILE: prints what happened in a recorded run, or compares two runs of a lab.
 
 #include "base/flags.h"
 #include "base/human_duration.h"
@@ -26,6 +26,7 @@ int complain(const std::string& message)
     return exitUnknown;
 }
 
+/// Formats the time from `start` to `at` as "MM:SS.s".
 std::string clock(Time at, Time start)
 {
     char out[32];
@@ -74,6 +75,7 @@ void tell(const lab::Account& account)
         terminal::line("The saved result was different. Another version of the program judged it.");
 }
 
+/// Formats one run's result of a check: verdict, points and, if it passed, the time taken.
 std::string sideText(const lab::ComparedCheck::Side& side)
 {
     const bool hasTime = side.verdict == lab::Verdict::Pass && side.elapsed > Duration::zero();

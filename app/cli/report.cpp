@@ -1,4 +1,4 @@
-// halab report FILE…: what a recorded run has to tell, as PDF and as a web page.
+// halab report FILE…: writes reports of recorded runs as PDF and as HTML.
 
 #include "base/flags.h"
 #include "cli/lab_play.h"

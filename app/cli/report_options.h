@@ -8,16 +8,17 @@
 
 namespace halab::app {
 
-/// What `halab report` is asked for. Both programs read it: `halab` says what is wrong with it, and halab-window, which
-/// can draw, writes the reports.
+/// The command-line options of `halab report`. Both executables parse them: halab validates them, and halab-window,
+/// which can draw, writes the reports.
 struct ReportOptions {
     std::vector<std::string> recordings;
     std::string format = "both"; ///< pdf | html | both
     std::string language = "en";
-    std::string output; ///< empty = beside each recording, by its name
+    std::string output; ///< The output path. If empty, each report is written next to its recording and named after it.
 };
 
-/// Nothing where there is nothing to do: `code` is the exit code then.
+/// Parses the command line. Returns std::nullopt after printing the help or a usage error; the caller should then exit
+/// with `exitCode`.
 std::optional<ReportOptions> readReportOptions(const Arguments& arguments, int& code);
 
 } // namespace halab::app

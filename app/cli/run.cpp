@@ -37,7 +37,8 @@ int complain(const std::string& message)
     return exitUnknown;
 }
 
-/// A lab by its name; else what the paths describe, or a twin of the servers that are named.
+/// Returns the lab folder to run: that of the named lab, or one generated from deployment files or from running
+/// servers.
 Result<std::string> folderFor(
     const std::vector<std::string>& names, const AskingOptions& asking, std::vector<std::string>& notes)
 {
@@ -55,7 +56,7 @@ Status save(lab::Session& session, const std::string& path)
     return writeReportFile(path, *recording);
 }
 
-/// A recorded run that is named in the place of a lab goes on.
+/// Opens the recording to resume if `names` is a single recording file. Returns nullptr otherwise.
 Result<std::unique_ptr<lab::Recording>> recordingIn(const std::vector<std::string>& names)
 {
     const auto path = QString::fromStdString(names.size() == 1 ? names.front() : std::string());
@@ -70,13 +71,14 @@ Result<std::unique_ptr<lab::Recording>> recordingIn(const std::vector<std::strin
     return std::make_unique<lab::Recording>(std::move(*recording));
 }
 
+/// Writes the recording's lab files into `folder` and returns the lab's path.
 Result<std::string> layOut(const lab::Recording& recording, const QTemporaryDir& folder)
 {
     const auto machine = makeMachineHost();
     return lab::layOutLab(machine->host().disk(), folder.path().toStdString(), recording.lab);
 }
 
-/// Tells on the terminal what the Pilot does.
+/// Prints why the LessonController declines a request, and stores the error of a failed run.
 class Terminal final : public lab::Pilot::Listener {
 public:
     void runFailed(const Error& error) override { failure = tl::unexpected(error); }
@@ -85,7 +87,7 @@ public:
     Status failure;
 };
 
-/// A student plays: a step that has to begin again does so in a new run.
+/// Plays the lab with typed or scripted commands. Restarting a step starts a new run.
 Result<PlayResult> playByHand(lab::Pilot& pilot, const Terminal& told, Progress& progress, TypedLines lines)
 {
     const bool isTyped = !lines.isScript();
@@ -108,7 +110,7 @@ Result<PlayResult> playByHand(lab::Pilot& pilot, const Terminal& told, Progress&
         progress.leave();
         pilot.attend();
         HALAB_TRY(told.failure);
-        if (pilot.run()->world().speed() <= 0) // a repeated run stands still, as a window wants it
+        if (pilot.run()->world().speed() <= 0) // A replayed run starts paused, as the GUI needs it.
             pilot.run()->run(1, lab::RunUntil::Nothing);
         progress.goOn(*pilot.run());
     }
@@ -127,7 +129,7 @@ const char* verdictText(ExitCode code)
     return code == exitPass ? "Passed." : code == exitFail ? "Not passed." : "Could not be judged.";
 }
 
-/// For who reads standard error alone, such as a script.
+/// Returns why the run did not pass, for callers such as scripts that read only standard error.
 std::string whyNot(const PlayResult& result)
 {
     const auto verdict = std::string(result.code == exitFail ? "not passed" : "could not be judged");
@@ -199,12 +201,12 @@ int runLab(const Arguments& arguments)
     if (!lines)
         return run_detail::complain(lines.error().toString());
     if (const auto status = record.empty() ? Status{} : checkReportFile(record); !status)
-        return run_detail::complain(status.error().toString()); // before the run, not after it
+        return run_detail::complain(status.error().toString()); // Fail before the run rather than after it.
     options.records = !record.empty();
     if (language != "en")
         speak(languageFor(QString::fromStdString(language)));
     std::vector<std::string> notes;
-    std::optional<QTemporaryDir> laidOut; // whoever is killed leaves it: made only where it is needed
+    std::optional<QTemporaryDir> laidOut; // Created only if needed, because a killed process leaves it behind.
     if (*recorded && !laidOut.emplace(QDir::temp().filePath(QStringLiteral("halab-recording-XXXXXX"))).isValid())
         return run_detail::complain(laidOut->errorString().toStdString());
     const auto folder = laidOut ? run_detail::layOut(**recorded, *laidOut) : run_detail::folderFor(labs, asking, notes);
@@ -243,7 +245,7 @@ int runLab(const Arguments& arguments)
         terminal::line(solve ? "The cluster is ready." : "The cluster has stopped.");
     else
         terminal::line(run_detail::verdictText(result.code));
-    if (result.code != exitPass && !terminal::isLost()) // else that is why
+    if (result.code != exitPass && !terminal::isLost()) // If output failed, that ended the run and is reported on exit.
         run_detail::complain(run_detail::whyNot(result));
     return result.code;
 }

@@ -1,4 +1,4 @@
-// halab serve: HA Lab as a web page, for browsers on this machine or in its network.
+// halab serve: serves the web build of HA Lab to browsers on this machine or in its network.
 
 #include "base/flags.h"
 #include "cli/commands.h"
@@ -24,7 +24,7 @@ constexpr char about[] =
     "address, only this machine can open the page. ADDRESS is an address of this machine, a port, or both: "
     "192.168.178.23, 8080, 192.168.178.23:8080. With :8080, every address of this machine is used. The folder holds "
     "static files, so any other web server can serve it as well.";
-constexpr std::uint16_t usualPort = 7411; ///< beside that of a class
+constexpr std::uint16_t usualPort = 7411; ///< Adjacent to the port of the classroom server.
 
 int complain(const std::string& message, int code)
 {
@@ -45,7 +45,7 @@ Result<SocketAddress> addressOf(Host& host, const std::string& typed)
     return http::parseListenAddress(host, hasPort ? typed : typed + ":" + std::to_string(usualPort));
 }
 
-/// The page of HA Lab, or the folder that was named, which may hold any page.
+/// Returns `folderFlag`, which may hold any web page, or the folder of HA Lab's web build if it is empty.
 Result<std::string> folderOf(const std::string& named)
 {
     if (named.empty())
@@ -55,7 +55,7 @@ Result<std::string> folderOf(const std::string& named)
     return named;
 }
 
-/// One line for each address that a browser can open.
+/// Prints one line for each URL that a browser can open.
 void tellWhere(Host& host, const SocketAddress& at)
 {
     std::vector<IpAddress> addresses{at.ip};

@@ -18,7 +18,8 @@ int tellLink(const std::string& command, const std::string& text)
         terminal::error(command, arrival.error().toString());
         return exitUnknown;
     }
-    terminal::lines("  ", trimSpace(links::actionsOf(*link))); // indented: nothing of it looks like the verdict
+    // Indented, so that link content cannot imitate the verdict.
+    terminal::lines("  ", trimSpace(links::actionsOf(*link)));
     for (const auto& [path, contents] : link->files)
         terminal::line("  file " + path + ", " + std::to_string(contents.size()) + " bytes");
     terminal::line(links::verdictOn(*link, arrival->digest));

@@ -1,11 +1,14 @@
 #pragma once
 
+// Replays a shared link on the command line and checks that it reproduces the original run.
+
 #include <string>
 
 namespace halab::app {
 
-/// Prints what a link contains, plays it, and prints the digest of its trace. Returns the exit code: 0 the run is the
-/// same as where the link was made, 1 it differs, 2 the link cannot be opened.
+/// Prints the content of the link `text`, plays it, and prints the digest of its trace. `command` prefixes error
+/// messages. Returns the exit code: 0 if the run matches the one that the link was made from, 1 if it differs, 2 if the
+/// link cannot be opened.
 int tellLink(const std::string& command, const std::string& text);
 
 } // namespace halab::app

@@ -1,4 +1,4 @@
-// halab test rules FILE…: unit tests of Prometheus rules, as promtool has them.
+// halab test rules FILE…: runs unit tests of Prometheus rules, in the format of promtool.
 
 #include "base/flags.h"
 #include "cli/commands.h"
@@ -38,12 +38,13 @@ void bindChoices(Flags& flags, RuleTestChoices& choices, std::string& junitFile)
         "Ignore unknown fields in rule files, such as those that other programs read. Since 3.2.");
 }
 
-/// Each flag came with a release, and the releases before refuse it.
+/// Rejects flags that were introduced after the selected Prometheus release.
 Status checkChoices(const RuleTestChoices& choices, const std::string& junitFile, const prometheus::Traits& traits)
 {
     struct Given {
         bool isGiven;
         const char* flag;
+        /// The first release with this flag: 249 means 2.49.
         int since;
     };
     const std::array<Given, 5> all{
@@ -76,7 +77,8 @@ int testRules(const Arguments& arguments)
 {
     const auto kind = std::ranges::find_if(arguments, [](const std::string& word) { return !word.starts_with('-'); });
     if (kind != arguments.end() && *kind == "notifications" &&
-        !(arguments.front() == "--complete" && kind + 1 == arguments.end())) { // that word is still being typed
+        // Unless the shell is still completing that word.
+        !(arguments.front() == "--complete" && kind + 1 == arguments.end())) {
         auto rest = arguments;
         rest.erase(rest.begin() + (kind - arguments.begin()));
         return testNotifications(rest);

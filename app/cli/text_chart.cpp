@@ -20,11 +20,13 @@ constexpr std::size_t columns = 80, seriesMax = 8;
 constexpr Duration answerWithin = std::chrono::seconds{10};
 constexpr std::array bars{"▁", "▂", "▃", "▄", "▅", "▆", "▇", "█"};
 
+/// The maximum sample in each column, or std::nullopt for a column without samples.
 using Row = std::vector<std::optional<double>>;
 
 Row rowOf(const json::Value& values, double start, double end)
 {
-    const double width = std::clamp(std::floor(end - start), 1.0, double(columns)); // a column has a step or more
+    // A column covers at least one query step.
+    const double width = std::clamp(std::floor(end - start), 1.0, double(columns));
     Row out(static_cast<std::size_t>(width));
     for (std::size_t i = 0; i < values.size(); ++i) {
         double value = 0;
@@ -64,7 +66,7 @@ std::string textChart(const json::Value& result, double start, double end)
     if (rows.empty())
         return "The expression finds no series.";
     const auto barOf = [&](double value) {
-        const double share = high > low ? (value / 2 - low / 2) / (high / 2 - low / 2) : 0; // halves cannot overflow
+        const double share = high > low ? (value / 2 - low / 2) / (high / 2 - low / 2) : 0; // Halving avoids overflow.
         return bars.at(static_cast<std::size_t>(std::lround(share * double(bars.size() - 1))));
     };
     std::string out;

@@ -1,6 +1,6 @@
 #pragma once
 
-// The charts that a step offers, for a terminal: one row of bars for each series.
+// Renders a step's charts as text for a terminal, with one row of bars per series.
 
 #include "base/json.h"
 #include "exercise/step_display.h"
@@ -10,11 +10,11 @@
 
 namespace halab::app {
 
-/// Of the `result` of a range query from `start` to `end`, in seconds since 1970. A bar is the highest value of its
-/// stretch of time, all bars have one scale, and a dot stands for a stretch without values.
+/// Renders the `result` of a range query from `start` to `end` (Unix seconds). Each bar shows the maximum of its time
+/// bucket, all bars share one scale, and a dot marks a bucket without samples.
 std::string textChart(const json::Value& result, double start, double end);
 
-/// Asks the node, and prints the chart when its answer is there.
+/// Queries the chart's node and prints the chart when the response arrives.
 void printChart(lab::Session& session, const lab::StepChart& chart);
 
 } // namespace halab::app

@@ -9,6 +9,7 @@ namespace halab::app {
 
 namespace translation_advice_detail {
 
+/// An English source file and its translatable texts.
 struct Source {
     std::string file; ///< lab.yaml or course.yaml
     Result<lab::Translatable> texts;
@@ -23,7 +24,7 @@ Source sourceOf(const Disk& disk, const std::string& name)
         .texts = plan ? Result<lab::Translatable>(lab::translatableOf(*plan)) : tl::unexpected(plan.error())};
 }
 
-/// "lab.de.yaml" → "de"
+/// Returns "de" for "lab.de.yaml" and the stem "lab", or an empty string if the file is not a translation.
 std::string languageOf(const std::string& entry, const std::string& stem)
 {
     const std::string ending = ".yaml";
@@ -36,7 +37,7 @@ std::string languageOf(const std::string& entry, const std::string& stem)
 bool adviseOn(const Disk& disk, const std::string& name)
 {
     const auto source = sourceOf(disk, name);
-    if (!source.texts && name == courseName) // those of a lab were said already
+    if (!source.texts && name == courseName) // A lab's load errors have already been printed.
         terminal::lines("", mistakeLines(source.texts.error(), source.file));
     const auto slash = source.file.rfind('/');
     const auto stem = source.file.substr(slash + 1, source.file.rfind('.') - slash - 1);

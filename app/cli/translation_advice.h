@@ -1,6 +1,6 @@
 #pragma once
 
-// What `halab lint` says of a lab's translations.
+// The checks of `halab lint` for the translations of labs and of the course.
 
 #include "host/disk.h"
 
@@ -9,15 +9,17 @@
 
 namespace halab::app {
 
-/// The texts of the chapters, beside the names of the labs.
+/// The argument that selects the chapter texts (course.yaml) instead of a lab.
 inline constexpr std::string_view courseName = "course";
 
-/// Warns of each translation beside lab.yaml; false where one cannot be read.
+/// Prints warnings for the translation files next to lab.yaml. Returns false if the lab or a translation cannot be
+/// read.
 bool adviseOnTranslations(const Disk& disk, const std::string& folder);
-/// The same of the course.
+/// Like lintLabTranslations(), for course.yaml.
 bool adviseOnCourse(const Disk& disk);
 
-/// Prints what has no translation into `language` yet, as the file wants it. `name` is a lab's folder or the course.
+/// Prints the texts that have no translation into `language`, in the format of a translation file. `name` is a lab
+/// folder or courseArgument. Returns false if a file cannot be read.
 bool printMissing(const Disk& disk, const std::string& name, const std::string& language);
 
 } // namespace halab::app

@@ -33,7 +33,7 @@ std::optional<std::string> TypedLines::next(bool waits)
         if (m_isOpen)
             m_text.append(buffer.data(), static_cast<std::size_t>(count));
         if (m_text.size() > lineBytesMax) {
-            m_text.clear(); // no line is that long, and the lab has its turn, however much comes
+            m_text.clear(); // Discard the overlong line, so that endless input cannot starve the lab.
             break;
         }
     }

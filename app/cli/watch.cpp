@@ -1,4 +1,4 @@
-// halab watch ADDRESS…: how a running cluster is, and what happens there. It only reads.
+// halab watch ADDRESS…: prints the state of a running cluster and then its events. Sends only read requests.
 
 #include "running/watch.h"
 
@@ -32,12 +32,13 @@ constexpr char about[] =
     "learn why each notification was sent or not. Logs at the level debug explain the most. Exit code with --once: 0 "
     "all servers answer, 1 some do not or their alerts or targets cannot be read, 2 none answers.";
 
-/// The name of standard input.
+/// The --log path that stands for standard input.
 constexpr char input[] = "-";
 
 struct Wish {
     std::vector<std::string> addresses, logs;
     std::string clientFile;
+    /// The flags --once, --format=json and --follow.
     bool isOnce = false, isJson = false, follows = false;
     Duration interval = std::chrono::seconds{5};
 };
@@ -48,7 +49,7 @@ int complain(const std::string& message)
     return 2;
 }
 
-/// "NAME=PATH", or a path alone.
+/// Parses the value of --log: "NAME=PATH" or just a path.
 running::LogFile logOf(const std::string& word)
 {
     const auto equals = word.find('=');
@@ -77,7 +78,7 @@ Result<running::WatchOptions> optionsOf(const Wish& wish, const Disk& disk)
     return out;
 }
 
-/// Prints what comes of each look.
+/// Prints the result of each poll: the cluster's state the first time, and then new events and errors.
 class Printer {
 public:
     explicit Printer(const Wish& wish)
@@ -127,7 +128,7 @@ private:
             terminal::line("");
     }
 
-    /// Otherwise no news would look like good news.
+    /// Reports data that has become unreadable. Otherwise the absence of events would look like a healthy cluster.
     void showUnread(const std::vector<std::string>& unread) const
     {
         for (const auto& line : unread)
@@ -135,7 +136,8 @@ private:
                 terminal::error("halab watch", line + ". Changes there do not show until it can be read again");
     }
 
-    /// With --once the whole story of the logs; else why each further notification came, as soon as it is known.
+    /// With --once, prints the full analysis of the logs. Otherwise prints the reason for each additional notification
+    /// as soon as it is known.
     void explain(const running::Watcher& watcher)
     {
         const auto record = watcher.logs().record();
@@ -164,11 +166,12 @@ private:
 
     const Wish& m_wish;
     bool m_isFirst = true;
+    /// The keys of the explanations, and the logs with errors, that have been reported already.
     std::set<std::string> m_told, m_troubles;
-    std::vector<std::string> m_unread; ///< at the last look
+    std::vector<std::string> m_unread; ///< From the previous poll.
 };
 
-/// Standard input, as it comes.
+/// Passes standard input to a callback as it arrives.
 class Input {
 public:
     explicit Input(std::function<void(std::string_view)> take)
@@ -188,7 +191,7 @@ private:
         if (count > 0)
             return m_take({buffer.data(), std::size_t(count)});
         m_notifier.setEnabled(false);
-        m_take("\n"); // a last line without its end
+        m_take("\n"); // Terminate a last line that has no newline.
         m_isOver = true;
     }
 
@@ -197,7 +200,7 @@ private:
     bool m_isOver = false;
 };
 
-/// Of --once.
+/// Returns 0 if the alerts and targets of all servers were read, 2 if no server responded, and 1 otherwise.
 int exitCode(const running::Watcher& watcher)
 {
     const auto& servers = watcher.look().servers;
@@ -227,7 +230,7 @@ int watch(const Wish& wish)
     Printer printer(wish);
     watch.start([&] {
         if (wish.isOnce && standard && !standard->isOver())
-            return; // the next look is soon enough
+            return; // Wait for the rest of the piped log.
         printer.show(watch);
         if (wish.isOnce)
             QCoreApplication::exit(exitCode(watch.watcher()));
@@ -243,7 +246,8 @@ int watchCluster(const Arguments& arguments)
 {
     auto words = arguments;
     for (std::size_t i = 0; i + 1 < words.size(); ++i)
-        if (words[i] == "--log" && words[i + 1] == watch_command::input) { // flags take it for one of theirs
+        // The parser would mistake a lone "-" for a flag.
+        if (words[i] == "--log" && words[i + 1] == watch_command::input) {
             words[i] = "--log=-";
             words.erase(words.begin() + static_cast<std::ptrdiff_t>(i) + 1);
         }
