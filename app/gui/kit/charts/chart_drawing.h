@@ -1,7 +1,7 @@
 #pragma once
 
-// A chart as data, and who draws it. Two can: Qt Charts (platform/desktop/), and a painter of our own (painted_chart.h)
-// where Qt Charts is not to be had.
+// A chart as plain data, and the interface for rendering it. There are two renderers: one that uses Qt Charts
+// (platform/desktop/), and PaintedChart for platforms without it.
 
 #include <QBrush>
 #include <QColor>
@@ -18,15 +18,17 @@ class QPainter;
 namespace halab::app {
 
 struct ChartTick {
+    /// The tick's value on its axis.
     double at = 0;
     QString text;
 };
 
 struct ChartAxis {
     double low = 0, high = 1;
-    QList<ChartTick> ticks = {}; ///< within the range
+    QList<ChartTick> ticks = {}; ///< Must lie between `low` and `high`.
 };
 
+/// A filled region between two lines.
 struct ChartArea {
     QList<QPointF> upper, lower;
     QBrush brush;
@@ -35,10 +37,10 @@ struct ChartArea {
 struct ChartLine {
     QList<QPointF> points;
     QPen pen;
-    bool isDots = false; ///< each point by itself, in the pen's colour
+    bool isDots = false; ///< Draws unconnected dots in the pen's colour instead of a line.
 };
 
-/// The first value stands around 0 of the axis, the next around 1.
+/// One series of a stacked bar chart. Value i is centred at x = i.
 struct ChartBars {
     QList<double> values;
     QColor color;
@@ -46,20 +48,21 @@ struct ChartBars {
 
 struct ChartContents {
     ChartAxis across, up;
-    QList<ChartArea> areas; ///< the lowest first, as with lines, which lie above all of them
-    QList<ChartBars> bars; ///< each upon those before it
+    QList<ChartArea> areas; ///< Painted in order, as are the lines, which lie above all areas.
+    QList<ChartBars> bars; ///< Each series is stacked on the previous ones.
     QList<ChartLine> lines;
 
-    QFont font; ///< of the ticks
+    QFont font; ///< The font of the tick labels.
+    /// The colours of the tick labels and of the grid lines.
     QColor text, grid;
-    QColor gap; ///< between two bars
+    QColor gap; ///< The colour that separates adjacent bars.
 };
 
 class ChartDrawing {
 public:
-    /// The part of its place that a bar fills.
+    /// The fraction of its slot that a bar fills.
     static constexpr double barWidth = 0.86;
-    /// Around the axes' texts: room for the frame of the focus, and for half a time beyond the end.
+    /// Pixels around the axis labels: space for the focus frame, and for half a time label beyond the end of the axis.
     static constexpr int left = 4, top = 6, right = 20, bottom = 2;
     static constexpr int dotWidth = 4;
 
@@ -69,9 +72,9 @@ public:
     ChartDrawing& operator=(const ChartDrawing&) = delete;
 
     virtual void show(const ChartContents& contents, const QSize& size) = 0;
-    /// What was shown last, from 0, 0 on.
+    /// Paints the contents last set, with the top left corner at (0, 0).
     virtual void paint(QPainter& painter) = 0;
-    /// Between the axes, from their lowest to their highest value.
+    /// Returns the pixel rectangle that the ranges of the axes span.
     virtual QRectF plotArea() const = 0;
 };
 

@@ -10,7 +10,7 @@ namespace halab::app {
 
 namespace painted_chart_detail {
 
-constexpr double textGap = 6; ///< between an axis and its texts
+constexpr double textGap = 6; ///< Pixels between an axis and its labels.
 
 } // namespace painted_chart_detail
 

@@ -4,7 +4,7 @@
 
 namespace halab::app {
 
-/// Needs nothing but Qt's painter, and looks as Qt Charts does.
+/// A chart renderer that needs only QPainter and imitates the look of Qt Charts.
 class PaintedChart : public ChartDrawing {
 public:
     void show(const ChartContents& contents, const QSize& size) override;

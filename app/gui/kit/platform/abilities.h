@@ -1,24 +1,26 @@
 #pragma once
 
-// This folder holds all in which a program on a desktop differs from the same one in a browser's tab: desktop/ and
-// browser/ implement the same headers, and the build takes one of them. Nobody else needs to know where it runs.
+// Reports what the platform supports.
+//
+// This folder holds everything that differs between the desktop and the browser: desktop/ and browser/ implement the
+// same headers, and the build selects one of them. Other code need not know the platform.
 
 #include <string>
 
 namespace halab::app {
 
-/// What the program can do besides showing itself. What it cannot is not offered.
+/// An optional platform feature. The UI does not offer what the platform lacks.
 enum class Ability {
-    Sockets, ///< nodes that other programs reach, running clusters, a class of one's own
-    Programs, ///< starts others: real nodes, the machine's file manager
-    Folders, ///< what it saves stays where the user has put it, and is found there again
-    Windows, ///< a second one, for a projector
-    Threads, ///< computes beside the window, on all cores
-    Quitting, ///< ends itself
+    Sockets, ///< Real sockets: nodes that other programs can reach, running clusters, hosting a class.
+    Programs, ///< Starting other programs, such as real servers or the file manager.
+    Folders, ///< A real file system, in which saved files stay where the user put them.
+    Windows, ///< A second window, for a projector.
+    Threads, ///< Worker threads, on all cores.
+    Quitting, ///< The program can exit by itself.
 };
 bool can(Ability ability);
 
-/// Whether the nodes of a lab can live in this world: "loopback", "simulated" or "binaries".
+/// Returns true if labs can use this runtime here: "loopback", "simulated" or "binaries".
 inline bool hasWorld(const std::string& runtime)
 {
     return runtime == "simulated" || can(runtime == "binaries" ? Ability::Programs : Ability::Sockets);

@@ -1,7 +1,7 @@
 #pragma once
 
-// The address of a page, and the browser's history of it. gui/shell/asked_address.h reads what an address asks for, and
-// gui/shell/navigation.h keeps both in step with the window.
+// Access to the page's URL and the browser's history. The code in gui/shell/ parses the URL and keeps it and the
+// history in sync with the window.
 
 #include <QString>
 
@@ -12,10 +12,11 @@ namespace halab::app {
 
 class AddressBar {
 public:
+    /// An entry of the browser's history.
     struct Entry {
-        QString query; ///< without the ?, encoded
-        QString fragment = {}; ///< without the #
-        QString note = {}; ///< that the program has left in this entry; empty in one that it has not written
+        QString query; ///< Percent-encoded, without the "?".
+        QString fragment = {}; ///< Without the "#".
+        QString note = {}; ///< Data that the program has stored in this entry; empty if it did not write the entry.
         QString title = {};
     };
 
@@ -23,23 +24,23 @@ public:
 
     virtual Entry current() const = 0;
     virtual void replace(const Entry& entry) = 0;
-    /// A further entry after the current one, if canAdd(). False where the browser refuses it.
+    /// Adds an entry after the current one. Requires canPush(). Returns false if the browser rejects it.
     virtual bool add(const Entry& entry) = 0;
-    /// Not in a frame, whose history is the outer page's, and not where the browser has refused it. Nor before the
-    /// visitor has used the page: who only looks leaves with one Back.
+    /// Returns false in a frame, whose history belongs to the outer page, and after the browser has rejected an entry.
+    /// Also false until the user interacts with the page, so that a mere visitor can leave with one Back.
     virtual bool canAdd() const = 0;
-    /// In somebody else's page. There the address and the history stay as they are.
+    /// Returns true inside another page's frame, where the URL and the history are left unchanged.
     virtual bool isFramed() const = 0;
-    /// So many entries forward, or back. `changed` comes when it is there.
+    /// Moves `delta` entries forward, or back if negative. Calls onEntryChanged when done.
     virtual void go(int by) = 0;
 
-    /// Another entry is the current one: by Back, Forward, go(), or a fragment that somebody has entered.
+    /// Called when the current entry changes by Back, Forward, go() or an edited fragment.
     std::function<void()> changed;
-    /// The visitor has used the page for the first time.
+    /// Called when the user first interacts with the page.
     std::function<void()> used;
 };
 
-/// Null on a desktop.
+/// Returns nullptr on the desktop.
 std::unique_ptr<AddressBar> makeAddressBar();
 
 } // namespace halab::app

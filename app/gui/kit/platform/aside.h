@@ -1,14 +1,16 @@
 #pragma once
 
+// Runs slow work in the background, on platforms with and without threads.
+
 #include <functional>
 
 namespace halab::app {
 
-/// Does what takes longer than a frame may: on another thread, or later on this one where there is no other. `work`
-/// brings its result back with callLater (gui/kit/platform/engine_thread.h).
+/// Runs work that takes longer than a frame: on a worker thread or, without threads, later on this one. `work` should
+/// deliver its result with callLater() (gui/kit/platform/engine_thread.h).
 void workAside(std::function<void()> work);
-/// The same for work that goes on while `step` says so. Where there is no other thread, the window draws and takes
-/// input between two steps.
+/// Like runAsync(), but calls `step` repeatedly until it returns false. Without threads, the GUI paints and handles
+/// input between steps.
 void workAsideInSteps(std::function<bool()> step);
 
 } // namespace halab::app

@@ -11,10 +11,11 @@ namespace halab::app {
 namespace browser_keys_detail {
 
 struct Pair {
+    /// The shortcut on each platform. `browser` is empty if there is none.
     std::string_view usual, here;
 };
 
-/// The first five never reach a page. The others do, and people expect the browser to follow them.
+/// The first five never reach a page. The others do, but users expect the browser to handle them.
 constexpr std::array<Pair, 11> pairs{{
     {.usual = "Ctrl+N", .here = "Ctrl+Alt+C"},
     {.usual = "Ctrl+T", .here = "F2"},
@@ -31,7 +32,7 @@ constexpr std::array<Pair, 11> pairs{{
 
 QString textOf(std::string_view keys) { return QString::fromLatin1(keys.data(), qsizetype(keys.size())); }
 
-/// "Strg+Umschalt+N" is Ctrl+Shift+N, and is answered in the same language.
+/// Returns the browser's version of a localized shortcut such as "Strg+Umschalt+N", in the same language.
 QString translated(const QRegularExpressionMatch& named)
 {
     const auto shift = named.captured(2).isEmpty() ? QString() : QStringLiteral("Shift+");

@@ -1,16 +1,16 @@
 #pragma once
 
-// Keys for a browser's tab. Pure, so that each system can test them.
+// Replaces keyboard shortcuts that browsers reserve. Platform-independent, so that it can be tested everywhere.
 
 #include <QKeySequence>
 #include <QString>
 
 namespace halab::app {
 
-/// Ctrl+N opens a window of the browser, Ctrl+R loads the page anew: commands with such keys have others. The rest
-/// stays.
+/// Returns the replacement for a shortcut that the browser uses, such as Ctrl+N or Ctrl+R; it is empty if the shortcut
+/// is dropped. Returns other shortcuts unchanged.
 QKeySequence browserKeys(const QKeySequence& usual);
-/// The same wherever a text names such keys, in each language of the window.
+/// Replaces such shortcuts wherever `text` names them, in any of the UI languages.
 QString browserKeys(const QString& text);
 
 } // namespace halab::app

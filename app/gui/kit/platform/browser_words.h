@@ -1,15 +1,15 @@
 #pragma once
 
-// Texts that were written for a desktop, as they are true in a browser's tab. Pure, so that each system can test them.
+// Adapts messages written for the desktop to the browser. Platform-independent, so that it can be tested everywhere.
 
 #include <QString>
 
 namespace halab::app {
 
-/// Without the folders into which the tab has copied what was chosen or dropped. A text that names a command of
-/// `halab` also says that the page has none.
+/// Removes the paths of the temporary folders into which chosen or dropped files were copied. If `text` names a `halab`
+/// command, adds that the web page has no commands.
 QString browserWords(const QString& text);
-/// That in a browser, and the text itself on a desktop.
+/// Returns adaptTextForBrowser(text) in a browser, and `text` on the desktop.
 QString wordsHere(const QString& text);
 
 } // namespace halab::app

@@ -1,12 +1,14 @@
 #pragma once
 
+// Selects the platform's chart renderer.
+
 #include "gui/kit/charts/chart_drawing.h"
 
 #include <memory>
 
 namespace halab::app {
 
-/// Who draws charts here: Qt Charts on a desktop.
+/// Creates a renderer that uses Qt Charts on the desktop, and a PaintedChart in the browser.
 std::unique_ptr<ChartDrawing> makeChartDrawing();
 
 } // namespace halab::app

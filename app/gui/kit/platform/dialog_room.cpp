@@ -31,7 +31,7 @@ void scroll(QWidget& dialog)
         focus->setFocus(Qt::OtherFocusReason);
 }
 
-/// Texts that wrap know their height only once they have their width.
+/// Resizes in two passes, because the height of wrapped text is known only once its width is set.
 void reshape(QWidget& dialog, const QSize& room)
 {
     if (dialog.width() > room.width())
@@ -63,7 +63,7 @@ void fitInto(QWidget& dialog, const QRect& room)
         if (buttons->minimumSizeHint().width() + besideButtons > room.width())
             buttons->setOrientation(Qt::Vertical);
     const bool sizesItself = qobject_cast<QMessageBox*>(&dialog) || !dialog.layout();
-    if (const auto* area = dialog.findChild<QScrollArea*>(dialog_room_detail::scrolled)) // there may be more room now
+    if (const auto* area = dialog.findChild<QScrollArea*>(dialog_room_detail::scrolled)) // There may be more space now.
         dialog.resize(QSize(dialog.width(), area->widget()->minimumSizeHint().height()).boundedTo(room.size()));
     else if (!sizesItself &&
         (dialog.size().boundedTo(room.size()) != dialog.size() ||

@@ -1,6 +1,7 @@
 #pragma once
 
-// Dialogs in a browser's tab, which may be that of a phone. Pure, so that each system can test it.
+// Fits dialogs into a browser tab, which may be as small as a phone's. Platform-independent, so that it can be tested
+// everywhere.
 
 #include <QRect>
 
@@ -8,10 +9,10 @@ class QWidget;
 
 namespace halab::app {
 
-/// Hides a heading that says the same as the dialog's title bar.
+/// Hides a heading that repeats the dialog's window title.
 void sayTitleOnce(QWidget& dialog);
-/// Brings a dialog into the room: labels go above their fields, and what is still too large is scrolled. To be
-/// called again when the room or the contents have changed.
+/// Fits a dialog into `available`: moves labels above their fields, and adds scrolling if it is still too large. Call
+/// it again when the area or the contents change.
 void fitInto(QWidget& dialog, const QRect& room);
 
 } // namespace halab::app

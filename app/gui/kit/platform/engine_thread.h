@@ -9,12 +9,12 @@ class QThread;
 
 namespace halab::app {
 
-/// Where the nodes of a lab run: beside the window's thread, or on it where a program has only one.
+/// The thread on which a lab's nodes run. On platforms without threads, this is the GUI thread.
 class EngineThread {
 public:
-    /// `worker` has no parent; it lives there, and ends with this.
+    /// Takes ownership of `worker`, which must have no parent, and moves it to the thread.
     EngineThread(QObject* worker, const char* name);
-    ~EngineThread(); ///< waits for what is under way
+    ~EngineThread(); ///< Waits for the work in progress.
     EngineThread(const EngineThread&) = delete;
     EngineThread& operator=(const EngineThread&) = delete;
 
@@ -23,7 +23,7 @@ private:
     std::unique_ptr<QThread> m_thread;
 };
 
-/// On the thread of `object`, and after what happens now: also where both ends share a thread.
+/// Queues `function` on the thread of `object`. Never calls it directly, even on the same thread.
 template <class Function> void callLater(QObject* object, Function&& function)
 {
     QMetaObject::invokeMethod(object, std::forward<Function>(function), Qt::QueuedConnection);

@@ -1,7 +1,7 @@
 #pragma once
 
-// Files that the user chooses, and files that are written for him. Everybody else reads and writes paths: in a browser
-// a chosen file is copied into the tab first, and one that was written becomes a download.
+// File dialogs and the delivery of saved files. Other code works only with paths: in a browser, a chosen file is first
+// copied into the tab's file system, and a written file becomes a download.
 
 #include <QString>
 #include <QStringList>
@@ -14,27 +14,29 @@ namespace halab::app {
 
 struct FileQuestion {
     QString title;
-    QString kinds = {}; ///< "Logs (*.log *.txt);;All files (*)"
-    QString place = {}; ///< where to begin: a folder, or the path that is proposed for a new file
+    QString kinds = {}; ///< For example "Logs (*.log *.txt);;All files (*)".
+    QString place = {}; ///< The folder to start in, or the suggested path of a new file.
 };
 using TakeFile = std::function<void(const QString& path)>;
 using TakeFiles = std::function<void(const QStringList& paths)>;
 
-// All return at once. `chosen` comes later, only if something was chosen, and only while `parent` is there.
+// All dialogs return immediately. `onChosen` is called later, and only if the user chose something and `parent` still
+// exists.
 
 void chooseFile(QWidget* parent, const FileQuestion& question, const TakeFile& chosen);
 void chooseFiles(QWidget* parent, const FileQuestion& question, const TakeFiles& chosen);
 void chooseFolder(QWidget* parent, const FileQuestion& question, const TakeFile& chosen);
 
-/// Files and folders that are dropped on the window. On a desktop Qt's own events bring them, and this does nothing.
+/// Sets the callback for files and folders dropped on the window. Does nothing on the desktop, where Qt's drop events
+/// deliver them.
 void takeDropped(QWidget* window, const TakeFiles& dropped);
 
-/// Where a new file is to be written. A name without an ending gets that of its kind.
+/// Asks where to save a new file. A name without a suffix gets that of its filter.
 void chooseNewFile(QWidget* parent, const FileQuestion& question, const TakeFile& chosen);
-/// The same for a folder of files, which need not be there yet. `place` proposes its name; with a whole path a browser
-/// keeps it there, beside the download.
+/// Like chooseNewFile(), for a folder that need not exist yet. `initialPath` suggests its name. If that is absolute,
+/// the browser build retains the folder there in addition to the download.
 void chooseNewFolder(QWidget* parent, const FileQuestion& question, const TakeFile& chosen);
-/// All is written there. A browser now gives it to the user: a folder as one .zip.
+/// Call this after writing `path`. In a browser, it downloads the file, or a folder as one zip.
 void handOver(const QString& path);
 
 } // namespace halab::app

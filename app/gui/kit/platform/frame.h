@@ -1,21 +1,23 @@
 #pragma once
 
-// The program in a frame of somebody else's page. web/page/embed.js and keys.js have the other end.
+// Support for embedding the program in another page's frame. The JavaScript side is in web/page/embed.js and keys.js.
 
 #include <functional>
 
 namespace halab::app {
 
-/// The address says ?embed: only the picture and the current step are shown, and nothing is kept.
+/// Returns true if the URL has ?embed. Then only the topology view and the current step are shown, and nothing is
+/// stored.
 bool isEmbedded();
-/// On a desktop, which has no address. For windows that are made afterwards.
+/// Sets embedded mode on the desktop, which has no URL. Affects windows created afterwards.
 void setEmbedded(bool on);
-/// The same address without ?embed, in a new tab.
+/// Opens the same URL without ?embed in a new tab.
 void openWholePage();
 
-/// Tab is at the end of the window, or Shift+Tab at its beginning. True: the outer page takes the keyboard.
+/// Called on Tab at the last control, or Shift+Tab at the first. Returns true if the outer page takes the keyboard
+/// focus.
 bool leaveFrame();
-/// The outer page hands the keyboard over, by Tab or by Shift+Tab.
+/// Sets the callback for when the focus enters from the outer page, by Tab (forward) or Shift+Tab.
 void whenFrameIsEntered(const std::function<void(bool isForward)>& enter);
 
 } // namespace halab::app

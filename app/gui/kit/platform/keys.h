@@ -1,13 +1,15 @@
 #pragma once
 
+// Maps keyboard shortcuts to those available on the current platform.
+
 #include <QKeySequence>
 #include <QString>
 
 namespace halab::app {
 
-/// The keys of a command where the program runs: some of a desktop's belong to the browser.
+/// Returns the shortcut to use on this platform, since browsers reserve some of the desktop's.
 QKeySequence keysHere(const QKeySequence& usual);
-/// The same in a text that names them: "Light or dark (Ctrl+T)".
+/// Maps the shortcuts named in a text such as "Light or dark (Ctrl+T)".
 QString keysHere(const QString& text);
 
 } // namespace halab::app

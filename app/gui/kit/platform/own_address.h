@@ -1,10 +1,12 @@
 #pragma once
 
+// The URL from which the web build was loaded.
+
 #include <QString>
 
 namespace halab::app {
 
-/// Of the page that this program is, without its ? and its #. Empty on a desktop.
+/// Returns the page's URL without query and fragment. Empty on the desktop.
 QString ownAddress();
 
 } // namespace halab::app

@@ -1,6 +1,7 @@
 #pragma once
 
-// A page that `halab pack` has written, and the learning platform around it. web/page/pack.js has the other end.
+// Access to the course embedded by `halab pack`, and to the SCORM learning platform that hosts it. The JavaScript side
+// is in web/page/pack.js.
 
 #include <QString>
 
@@ -8,21 +9,21 @@
 
 namespace halab::app {
 
-/// What a learning platform keeps of a learner.
+/// The progress that a learning platform stores for a learner.
 struct LearningRecord {
-    static constexpr qsizetype dataLettersMax = 4096; ///< SCORM 1.2, cmi.suspend_data
+    static constexpr qsizetype dataLettersMax = 4096; ///< The SCORM 1.2 limit for cmi.suspend_data, in characters.
 
-    QString status; ///< incomplete, completed or passed
-    int score = 0; ///< of 100
-    QString location; ///< the id of the lab that was worked on last
-    QString data; ///< all that is needed to go on
+    QString status; ///< "incomplete", "completed" or "passed".
+    int score = 0; ///< From 0 to 100.
+    QString location; ///< The ID of the lab last worked on.
+    QString data; ///< The serialized state needed to resume.
 
     bool operator==(const LearningRecord&) const = default;
 };
 
-/// The JSON of common/course_pack.h. Empty where the page is not packed, and on a desktop.
+/// Returns the embedded CoursePack as JSON. Empty if the page has none, and on the desktop.
 std::string packedCourse();
-/// Location and data of the last visit; empty without one.
+/// Returns the `location` and `data` of the previous visit. They are empty on the first visit.
 LearningRecord earlierLearning();
 void reportLearning(const LearningRecord& record);
 

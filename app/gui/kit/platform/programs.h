@@ -1,5 +1,7 @@
 #pragma once
 
+// Runs a second instance of the GUI executable as a helper process.
+
 #include <QStringList>
 
 #include <functional>
@@ -8,8 +10,8 @@ class QObject;
 
 namespace halab::app {
 
-/// Runs `halab-window` a second time, without a display; it ends with `owner`. `ended` hears whether it did what it was
-/// asked for, and what it said if not. Only where there is Ability::Programs.
+/// Starts `halab-window` without a display. The process ends when `owner` is destroyed. `onFinished` receives whether
+/// it succeeded, and its error message if not. Requires Capability::Programs.
 void runAnotherWindow(const QStringList& arguments, QObject* owner,
     const std::function<void(bool isDone, const QString& complaint)>& ended);
 

@@ -1,6 +1,6 @@
 #pragma once
 
-// How the program begins and ends.
+// Platform-specific startup and shutdown of the GUI.
 
 #include <functional>
 #include <memory>
@@ -10,20 +10,22 @@ class QWidget;
 
 namespace halab::app {
 
-/// Whether a window can be shown at all: Qt would abort.
+/// Returns true if a window can be shown. Without a display, Qt would abort.
 bool hasDisplay();
-/// With the fonts that the place has.
+/// Creates the application and sets up the platform's fonts.
 std::unique_ptr<QApplication> makeApplication();
 
-/// SIGTERM, SIGINT and a closed terminal end the window as its close button does, so that a lab leaves nothing behind;
-/// a second one ends it at once. Needs an application.
+/// Makes SIGTERM, SIGINT and SIGHUP close the window normally, so that a lab cleans up. A second signal exits
+/// immediately. Requires a QApplication.
 void quitOnSignals();
-/// Where nobody can hold the window (a tab is closed by the browser), the browser asks before work is lost.
+/// Makes the browser ask for confirmation before leaving the page while `hasWork` returns true, since the program
+/// cannot veto closing a tab.
 void askBeforeLeaving(const std::function<bool()>& hasWork);
 
-/// Shows the program's window for the first time: a tab is filled by it.
+/// Shows the main window at startup. In a browser, it fills the tab.
 void showAtFirst(QWidget& window);
-/// Until the window is closed; returns the exit code. In a browser it returns at once, and both live on with the page.
+/// Runs the event loop until the window closes, and returns the exit code. In a browser, returns immediately, and both
+/// objects live as long as the page.
 int runWith(std::unique_ptr<QApplication> application, std::unique_ptr<QWidget> window);
 
 } // namespace halab::app

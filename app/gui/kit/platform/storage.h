@@ -1,27 +1,28 @@
 #pragma once
 
-// What stays when the program ends: the settings, and the files below the home folder. A desktop has them on its disk.
-// A page has to ask the browser, which may refuse (web/page/storage.js).
+// Persistence of the settings and of the files in the home folder. The desktop uses its disk. The web build uses
+// browser storage, which may be denied (web/page/storage.js).
 
 #include <functional>
 
 namespace halab::app {
 
-/// Files below the home folder have changed: notes, saved clusters. A browser keeps them from now on, and shows them to
-/// its other tabs; a desktop has done so already.
+/// Call this after changing files in the home folder, such as notes or saved clusters. In a browser, it persists them
+/// and shares them with other tabs. Does nothing on the desktop.
 void syncStorage();
 
-/// `changed` is called when files of another tab have arrived here.
+/// Sets the callback for when files changed by another tab have arrived in this one.
 void watchOtherTabs(const std::function<void()>& changed);
 
-/// There is something that the user would miss. A browser is asked not to delete it when it tidies up.
+/// Asks the browser not to evict the stored data. Call it once there is something that the user would miss.
 void askForLastingStorage();
 
 enum class StorageTrouble {
-    Denied = 1, ///< from the start
-    Failed = 2, ///< a change was not written
+    Denied = 1, ///< Storage was unavailable from the start.
+    Failed = 2, ///< A change could not be written.
 };
-/// `told` hears of the first trouble, also of one that came before. The program goes on with what it has in memory.
+/// Sets the callback for the first storage error, even one that has already occurred. The program continues with its
+/// data in memory.
 void watchStorage(const std::function<void(StorageTrouble)>& told);
 
 } // namespace halab::app

@@ -1,18 +1,20 @@
 #pragma once
 
-// What a browser's tab keeps for itself over a reload (sessionStorage). Other tabs do not see it, but a tab that is
-// duplicated begins with a copy. It ends with the tab. Where the browser denies it, and on a desktop, it is kept in
-// memory until the program ends.
+// Per-tab storage that survives a reload (sessionStorage) and ends with the tab. Other tabs cannot see it, but a
+// duplicated tab starts with a copy. On the desktop, or if the browser denies it, values are held in memory until the
+// program ends.
 
 #include <QString>
 
 namespace halab::app {
 
-inline constexpr qsizetype keptInTabMax = 1024 * 1024; ///< letters of one text; browsers give five times that in all
+/// In characters. Browsers allow about five times as much in total.
+inline constexpr qsizetype keptInTabMax = 1024 * 1024;
 
-/// Empty where nothing is kept.
+/// Returns the stored text, or an empty string.
 QString keptInTab(const QString& key);
-/// An empty text forgets the key. False where the text is in memory only, and a reload would lose it.
+/// Stores `text`; an empty text removes the key. Returns false if it is only held in memory and would be lost on
+/// reload.
 bool keepInTab(const QString& key, const QString& text);
 
 } // namespace halab::app

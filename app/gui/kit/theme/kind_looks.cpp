@@ -19,7 +19,7 @@ QPainterPath disc(const QRectF& box)
     return path;
 }
 
-/// What stores are drawn as everywhere.
+/// Returns the conventional database symbol.
 QPainterPath drum(const QRectF& box)
 {
     const QRectF b = box.adjusted(2, 0, -2, 0);
@@ -49,7 +49,7 @@ QPainterPath hexagon(const QRectF& box)
     return path;
 }
 
-/// Seven corners, as Kubernetes' wheel has.
+/// Returns a seven-sided outline, like the Kubernetes logo.
 QPainterPath heptagon(const QRectF& box)
 {
     QPolygonF points;

@@ -1,6 +1,7 @@
 #pragma once
 
-// How the window shows each kind of node: one table, beside that of the engine (cluster/nodes/kinds.h).
+// The display name and shape of each node kind. This is the GUI counterpart of the engine's table in
+// cluster/nodes/kinds.h.
 
 #include "cluster/picture/columns.h"
 
@@ -10,15 +11,18 @@
 
 namespace halab::app {
 
+/// How one kind of node is labelled and drawn. The strings are marked for translation in the context "KindLabel".
 struct KindLook {
     lab::NodeKind kind;
-    const char* label; ///< "Target"; the texts are marked for translators, in the context KindLabel
+    const char* label; ///< "Target"
     const char* several; ///< "Targets"
+    /// Returns the node's outline, fitted into `box`.
     QPainterPath (*shape)(const QRectF& box);
-    const char* settings = nullptr; ///< what the flags of a node without files set; null: it has files
+    /// Explains what the flags configure, for a kind without configuration files. nullptr if the kind has files.
+    const char* settings = nullptr;
 };
 
-/// In the order of the sequence's lanes, from the top.
+/// Returns the styles of all kinds, in the top-to-bottom order of the sequence diagram's lanes.
 std::span<const KindLook> kindLooks();
 const KindLook& lookOf(lab::NodeKind kind);
 

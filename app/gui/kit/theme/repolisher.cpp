@@ -11,7 +11,7 @@ namespace halab::app {
 
 namespace repolisher_detail {
 
-constexpr char hasOldColors[] = "hasOldColors"; ///< a property of widgets that were hidden at a change
+constexpr char hasOldColors[] = "hasOldColors"; ///< set on widgets that were hidden when the palette changed
 
 } // namespace repolisher_detail
 
@@ -27,7 +27,7 @@ void Repolisher::repolishAll()
     }
 }
 
-/// The style keeps what the sheet says of a widget until it is polished.
+/// Discards the style sheet rules that the style has cached for the widget.
 void Repolisher::repolish(QWidget& widget)
 {
     auto* style = widget.style();

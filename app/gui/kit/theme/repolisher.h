@@ -1,8 +1,8 @@
 #pragma once
 
-// Gives the widgets the colours of a new palette. The style sheet names colours by their roles, so a change of theme
-// needs no new sheet, for which Qt would measure every widget of the program anew. What is seen changes at once, the
-// rest when it is shown.
+// Applies a new palette to existing widgets. The style sheet refers to colours by palette role, so a theme change
+// doesn't need a new sheet, which would make Qt measure every widget again. Visible widgets are repolished immediately,
+// and hidden ones when they are next shown.
 
 #include <QObject>
 
@@ -12,7 +12,7 @@ namespace halab::app {
 
 class Repolisher : public QObject {
 public:
-    /// After the application has a new palette.
+    /// Repolishes all widgets. Call it after changing the application's palette.
     void repolishAll();
 
 protected:

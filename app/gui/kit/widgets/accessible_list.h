@@ -1,7 +1,7 @@
 #pragma once
 
-// For who hears the window: the things that a view paints itself, as a list. Each stands for a place in it, and speaks
-// of whatever is there now.
+// Exposes the items of a custom-painted view to screen readers as a list. Each item is bound to an index and describes
+// whatever the view currently has at that index.
 
 #include <QAccessibleWidget>
 
@@ -10,7 +10,7 @@
 
 namespace halab::app {
 
-/// One of them. Who derives from it says what is there: isValid(), text() and rect().
+/// One item of an AccessibleList. Subclasses implement isValid(), text() and rect().
 template <class View> class AccessibleItem : public QAccessibleInterface {
 public:
     AccessibleItem(View* view, int place)
@@ -45,7 +45,7 @@ private:
     int m_place;
 };
 
-/// `Item::countIn(view)` says how many there are.
+/// The accessible list for a `View`. `Item::countIn(view)` must return the number of items.
 template <class View, class Item> class AccessibleList : public QAccessibleWidget {
 public:
     explicit AccessibleList(View* view)
@@ -67,7 +67,7 @@ public:
             return nullptr;
         while (int(m_items.size()) <= index) {
             auto item = std::make_unique<Item>(view(), int(m_items.size()));
-            m_items.push_back(QAccessible::registerAccessibleInterface(item.release())); // it belongs to Qt now
+            m_items.push_back(QAccessible::registerAccessibleInterface(item.release())); // Qt takes ownership
         }
         return QAccessible::accessibleInterface(m_items[std::size_t(index)]);
     }
@@ -80,7 +80,7 @@ public:
         return -1;
     }
 
-    /// Before the first view of this kind is asked.
+    /// Registers the accessibility factory for `View`. Call it before the first such view is queried.
     static void install()
     {
         static const bool isInstalled = (QAccessible::installFactory(make), true);
@@ -96,7 +96,7 @@ private:
 
     View* view() const { return static_cast<View*>(widget()); }
 
-    mutable std::vector<QAccessible::Id> m_items; ///< made when somebody asks
+    mutable std::vector<QAccessible::Id> m_items; ///< created lazily by child()
 };
 
 } // namespace halab::app

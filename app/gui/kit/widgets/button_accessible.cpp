@@ -11,6 +11,7 @@ namespace halab::app {
 
 namespace {
 
+/// Accessible interface for buttons whose press, toggle and show-menu actions all call click().
 class ButtonAccessible : public QAccessibleWidget {
 public:
     explicit ButtonAccessible(QAbstractButton* button)

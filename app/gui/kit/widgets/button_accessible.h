@@ -2,8 +2,8 @@
 
 namespace halab::app {
 
-/// Has screen readers press buttons as a click does. Qt only ticks those that can be checked, and a tab or a choice
-/// that is ticked without a click changes nothing. Once is enough, more do no harm.
+/// Makes screen readers activate buttons with a real click. By default Qt only toggles a checkable button, which has no
+/// effect on tabs and choices that react to clicked(). Safe to call more than once.
 void installButtonAccessible();
 
 } // namespace halab::app

@@ -9,6 +9,7 @@ namespace halab::app {
 
 namespace button_menu_detail {
 
+/// Returns the global position for the menu: below the button, or above it if it only fits there.
 QPoint placeOf(const QToolButton& button, const QMenu& menu)
 {
     const auto below = button.mapToGlobal(QPoint(0, button.height()));
@@ -18,7 +19,8 @@ QPoint placeOf(const QToolButton& button, const QMenu& menu)
     return isLow && above.y() >= button.screen()->availableGeometry().top() ? above : below;
 }
 
-/// A press on the button closes its open menu. Qt would then press the button once more, and open it again.
+/// Stops Qt from replaying the mouse press that closes a menu if that press is on the menu's button. The replay would
+/// reopen the menu.
 class SecondPress : public QObject {
 public:
     SecondPress(QToolButton& button, QMenu& menu)
@@ -49,7 +51,7 @@ void giveMenu(QToolButton& button, QMenu* menu)
 {
     button.setMenu(menu);
     button.setPopupMode(QToolButton::InstantPopup);
-    QObject::disconnect(&button, SIGNAL(pressed()), &button, nullptr); // the way that waits
+    QObject::disconnect(&button, SIGNAL(pressed()), &button, nullptr); // disable the blocking built-in popup
     new button_menu_detail::SecondPress(button, *menu);
     QObject::connect(menu, &QMenu::aboutToHide, &button, [&button] { button.setDown(false); });
     QObject::connect(&button, &QToolButton::pressed, menu,

@@ -5,8 +5,8 @@ class QToolButton;
 
 namespace halab::app {
 
-/// A press opens the menu below the button. QToolButton's own way would wait until it is closed, which nothing here
-/// may.
+/// Makes pressing the button open `menu` below it without blocking. QToolButton's built-in popup waits in a nested
+/// event loop, which this application must not do.
 void giveMenu(QToolButton& button, QMenu* menu);
 
 } // namespace halab::app

@@ -27,13 +27,14 @@ ComboBox::ComboBox(QWidget* parent)
     : QComboBox(parent)
 {
     leaveWheelToPage(this);
-    setItemDelegate(new QStyledItemDelegate(this)); // the one of its own knows nothing of the style sheet's rows
+    setItemDelegate(new QStyledItemDelegate(this)); // the default delegate ignores the style sheet's item rules
 }
 
-/// The list is made as wide as the button, and as high as its rows alone; its frame would cost the last of them.
+/// Enlarges the popup to fit its items. Qt makes it as wide as the button and only as tall as its rows, so the frame
+/// would clip the last row.
 void ComboBox::showPopup()
 {
-    const int beside = 3 * Theme::letter(); // of the frame, the rows and a scroll bar
+    const int beside = 3 * Theme::letter(); // for the frame, the row padding and a scroll bar
     view()->setMinimumWidth(std::min(longestText() + beside, screen()->availableGeometry().width()));
     QComboBox::showPopup();
     auto* box = view()->window();
@@ -70,7 +71,7 @@ QSize ComboBox::withRoomFor(int textWidth, QSize hint) const
 {
     QStyleOptionComboBox option;
     initStyleOption(&option);
-    option.state |= QStyle::State_HasFocus; // which has the wider frame
+    option.state |= QStyle::State_HasFocus; // the focused frame is wider
     option.rect = QRect({}, hint);
     const auto field = style()->subControlRect(QStyle::CC_ComboBox, &option, QStyle::SC_ComboBoxEditField, this);
     const int end = std::min(field.right() + 1, int(comboArrowIn(hint).left()));

@@ -4,8 +4,8 @@
 
 namespace halab::app {
 
-/// A combo box of the theme: the style sheet takes the arrow away, this draws it, and gives the list round corners. Its
-/// size hints ask the style how much room is left for the text: styles differ in what they take off it.
+/// A themed combo box with a rounded popup list. It draws its own arrow, because the style sheet removes the default
+/// one. Its size hints query the style for the width of the text field, since padding differs between styles.
 class ComboBox : public QComboBox {
     Q_OBJECT
 
@@ -20,8 +20,9 @@ protected:
     void paintEvent(QPaintEvent* event) override;
 
 private:
+    /// Returns `hint`, widened if necessary so that the text field is at least `textWidth` pixels wide.
     QSize withRoomFor(int textWidth, QSize hint) const;
-    int fewestLetters() const; ///< the width of minimumContentsLength()
+    int fewestLetters() const; ///< minimumContentsLength() in pixels
     int longestText() const;
 };
 

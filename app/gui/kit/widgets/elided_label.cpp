@@ -12,7 +12,7 @@ ElidedLabel::ElidedLabel(QWidget* parent)
     setTextFormat(Qt::PlainText);
 }
 
-/// A label's own is rounded down with some sizes of text, and a pixel less costs the last word.
+/// Adds a pixel to the text width. QLabel rounds its hint down at some font sizes, which would elide the last word.
 QSize ElidedLabel::sizeHint() const
 {
     const auto usual = QLabel::sizeHint();

@@ -4,7 +4,7 @@
 
 namespace halab::app {
 
-/// One line that ends with … where there is no room for it; the whole is then in its tool tip.
+/// A single-line label that elides text that doesn't fit, and then shows the full text in its tooltip.
 class ElidedLabel : public QLabel {
     Q_OBJECT
 

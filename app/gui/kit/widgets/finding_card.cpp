@@ -41,7 +41,7 @@ QString placeText(const deploy::Place& place)
     return place.line > 0 ? FindingCard::tr("%1, line %2").arg(file).arg(place.line) : file;
 }
 
-/// What is always seen: the mark, the place, the message.
+/// The always-visible part of a FindingCard: severity icon, location and message.
 class FindingHead final : public QAbstractButton {
 public:
     FindingHead(bool hasPlace, QWidget* parent)

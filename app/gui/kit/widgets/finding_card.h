@@ -1,7 +1,7 @@
 #pragma once
 
-// What the linter says to a place in a file, for people: its weight, where it stands, what is wrong, what helps, and
-// the buttons that do it.
+// A card that shows one lint finding: its severity, location, message and suggested fix, with buttons to apply the fix
+// and to open the file.
 
 #include "check/finding.h"
 
@@ -20,27 +20,27 @@ class FindingCard : public QFrame {
 
 public:
     enum class Look {
-        Folding, ///< in a list: a click, Enter or an arrow unfolds all but the first lines
-        Note, ///< beside the line that it is about: open, and without its place
+        Folding, ///< for lists: shows only the header until a click, Enter or an arrow key expands it
+        Note, ///< next to the affected line: always expanded, and omits the location
     };
 
     explicit FindingCard(const deploy::lint::Finding& finding, Look look = Look::Folding, QWidget* parent = nullptr);
 
     const deploy::lint::Finding& finding() const { return m_finding; }
-    /// Where it stands in its list: "1 of 4", for who hears it.
+    /// Sets the position that screen readers announce, such as "1 of 4".
     void setNumber(int number, int count);
-    /// The lines of the file that it is about.
+    /// Sets the source lines that the finding refers to.
     void setExcerpt(const QString& lines);
     void setOpen(bool open);
     bool isOpen() const { return m_isOpen; }
-    /// It is done: a tick, and no buttons.
+    /// Marks the finding as fixed, which shows a check mark and hides the repair button.
     void setMended(bool mended);
     bool isMended() const { return m_isMended; }
 
     QAbstractButton* head() const;
-    /// Where the repair is certain; null otherwise.
+    /// Returns nullptr if the finding has no automatic repair.
     QPushButton* mendButton() const { return m_mend; }
-    /// Hidden until somebody can show the file.
+    /// Returns the "Show the file" button. It is hidden by default; an owner that can open the file shows it.
     QPushButton* fileButton() const { return m_file; }
 
 Q_SIGNALS:
@@ -54,6 +54,7 @@ protected:
     void leaveEvent(QEvent* event) override;
 
 private:
+    /// Updates the header, accessible name and card style from the current state.
     void tell();
     void applyTheme();
 
@@ -62,18 +63,18 @@ private:
     bool m_isOpen = false, m_isMended = false;
     QString m_number;
     FindingHead* m_head = nullptr;
-    QWidget* m_more = nullptr; ///< what is folded away
+    QWidget* m_more = nullptr; ///< the part that is hidden while collapsed
     WrapLabel* m_excerpt = nullptr;
     WrapLabel* m_fix = nullptr;
     QPushButton* m_mend = nullptr;
     QPushButton* m_file = nullptr;
 };
 
-/// "error", "warning" or "hint", in the window's words.
+/// Returns the translation of "error", "warning" or "hint".
 QString severityText(deploy::lint::Severity severity);
-/// Its colour, by the name of a meaning (Theme::meaning).
+/// Returns the name of the theme's semantic colour for a severity.
 QString severityMeaning(deploy::lint::Severity severity);
-/// "conf/prometheus.yml, line 9"
+/// Formats a location, for example "conf/prometheus.yml, line 9".
 QString placeText(const deploy::Place& place);
 
 } // namespace halab::app

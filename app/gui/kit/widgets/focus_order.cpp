@@ -25,7 +25,7 @@ public:
         if (auto* layout = widget->layout())
             add(*layout);
         for (auto* child :
-            widget->children()) // what is in no layout: the page of a scroll area, the panes of a splitter
+            widget->children()) // children outside any layout, such as scroll area contents and splitter panes
             if (child->isWidgetType())
                 add(static_cast<QWidget*>(child));
     }
@@ -44,7 +44,7 @@ private:
         }
     }
 
-    /// Its inside belongs to it.
+    /// Returns true for composite controls, whose child widgets are not separate tab stops.
     static bool isOneControl(const QWidget* widget)
     {
         return qobject_cast<const QAbstractSpinBox*>(widget) || qobject_cast<const QComboBox*>(widget) ||

@@ -6,8 +6,8 @@ class QWidget;
 
 namespace halab::app {
 
-/// What Tab can reach within `pane`, in the order in which it stands there. Qt's own order is that of making, in which
-/// what came later comes last.
+/// Returns the tab stops inside `pane` in layout order. Qt's default tab order is the creation order, which puts
+/// widgets that were added later at the end.
 QList<QWidget*> focusOrder(QWidget* pane);
 
 } // namespace halab::app

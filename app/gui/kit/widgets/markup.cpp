@@ -39,14 +39,16 @@ QString pieceOf(const QTextCharFormat& format, const QString& text)
     return piece;
 }
 
-/// Qt has a text for numbers alone: what it draws as a disc is a full stop there.
+/// Returns the bullet or number of a list item. QTextList::itemText() only works for numbered lists; for a bullet it
+/// returns a full stop.
 QString markOf(const QTextList& list, const QTextBlock& item)
 {
     return list.format().style() >= QTextListFormat::ListSquare ? QStringLiteral("•")
                                                                 : list.itemText(item).toHtmlEscaped();
 }
 
-/// Stands for a block of code while Qt reads the words around it. Qt would number a list from 1 again after a block.
+/// Replaces a code block while Qt parses the surrounding Markdown. Qt would otherwise restart list numbering after the
+/// block.
 constexpr QChar blockMark(0xE000);
 
 QString paragraph(const QString& line, bool isFirst)
@@ -55,7 +57,7 @@ QString paragraph(const QString& line, bool isFirst)
     return QStringLiteral("<p style=\"margin:%1px 0 0 0\">%2</p>").arg(isFirst ? 0 : gap).arg(line);
 }
 
-/// `blocks` take the places of their marks.
+/// Converts the document to HTML, replacing each codeBlockPlaceholder with the next of `codeBlocks`.
 QString htmlOf(const QTextDocument& document, QStringList blocks)
 {
     QString html;
@@ -76,7 +78,8 @@ QString htmlOf(const QTextDocument& document, QStringList blocks)
     return html;
 }
 
-/// In a box and in the letters of the editor. The grey is transparent, and so it fits all themes.
+/// Wraps each <pre> block in a shaded box, at the editor's font size. The grey is translucent so that it suits every
+/// theme.
 QString withBoxes(QString html)
 {
     const auto mono = Theme::mono();
@@ -107,7 +110,7 @@ QString labTextAsHtml(std::string_view markdown)
     return htmlOf(document, blocks);
 }
 
-/// Code that is longer than a line breaks, because it may have to be typed.
+/// Wraps long code instead of clipping it, because the student may have to type it.
 void showLabText(QLabel* label, std::string_view markdown, int lineHeight, int codeLetters)
 {
     static const QRegularExpression code(QStringLiteral("(?<=<code>)[^<]+(?=</code>)"));
@@ -148,7 +151,7 @@ void showOwnPage(QWidget* parent, const QString& title, const QString& html)
     QObject::connect(buttons, &QDialogButtonBox::accepted, dialog, &QDialog::accept);
     column->addWidget(area, 1);
     column->addWidget(buttons);
-    // As large as its text, and never larger than the screen.
+    // Size the dialog to its text, but keep it within the screen.
     const auto room = dialog->screen()->availableSize() * 0.9;
     dialog->resize((label->sizeHint() + QSize(60, buttons->sizeHint().height() + 60)).boundedTo(room));
     buttons->button(QDialogButtonBox::Ok)->setFocus();

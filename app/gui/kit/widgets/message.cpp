@@ -10,7 +10,7 @@ namespace halab::app {
 
 namespace {
 
-/// Without the system's picture: the words say what it is.
+/// Creates a message box that deletes itself when closed. It has no icon, since the text is enough.
 QMessageBox* makeBox(QWidget* parent, const QString& text)
 {
     auto* box =

@@ -1,5 +1,7 @@
 #pragma once
 
+// Non-blocking message boxes and confirmation dialogs.
+
 #include <QList>
 #include <QString>
 
@@ -9,20 +11,21 @@ class QWidget;
 
 namespace halab::app {
 
-/// A sentence that has to be read before one goes on.
+/// Shows a modal message box with an OK button.
 void tell(QWidget* parent, const QString& text);
 
-/// Asks before something is lost: `what` in a few words, `about` says what it costs, `yes` is the button that does it.
-/// The keyboard begins at the other one.
+/// Asks the user to confirm a destructive action. `question` is a few words, `details` explains the consequences, and
+/// `confirmText` labels the confirming button. The cancel button is the default.
 void ask(QWidget* parent, const QString& what, const QString& about, const QString& yes, std::function<void()> then);
 
-/// The same with several ways to go on, a button each: "Save and leave", "Leave without saving". `stay` is the one that
-/// changes nothing.
+/// One button offered by askToChoose().
 struct Way {
-    QString name; ///< of the button, for tests
+    QString name; ///< lets tests find the button
     QString text;
     std::function<void()> then;
 };
+/// Shows a question with one button per choice, such as "Save and leave" and "Leave without saving". `cancelText`
+/// labels the default button, which changes nothing.
 void askWhich(QWidget* parent, const QString& what, const QString& about, const QList<Way>& ways, const QString& stay);
 
 } // namespace halab::app

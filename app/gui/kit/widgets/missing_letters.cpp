@@ -18,7 +18,7 @@ namespace missing_letters_detail {
 
 constexpr qsizetype namedMax = 6;
 
-/// Blanks, joiners and what chooses the form of the character before it have no picture of their own.
+/// Returns false for spaces, joiners, control characters and variation selectors, which have no visible glyph.
 bool hasPicture(char32_t letter)
 {
     const bool choosesForm = (letter >= 0xfe00 && letter <= 0xfe0f) || (letter >= 0xe0100 && letter <= 0xe01ef);
@@ -26,7 +26,7 @@ bool hasPicture(char32_t letter)
     return !choosesForm && !QChar::isSpace(letter) && kind != QChar::Other_Format && kind != QChar::Other_Control;
 }
 
-/// Asks what draws it: that alone knows to which other fonts it falls back.
+/// Checks for a glyph by laying out the character, because only the layout engine knows which fallback fonts it uses.
 bool isDrawn(char32_t letter, const QFont& font, DrawnOn where)
 {
     QTextLayout layout(QString::fromUcs4(&letter, 1), font);
@@ -35,7 +35,7 @@ bool isDrawn(char32_t letter, const QFont& font, DrawnOn where)
     layout.endLayout();
     return std::ranges::all_of(layout.glyphRuns(), [where](const QGlyphRun& run) {
         const bool isFont =
-            !run.rawFont().fontTable("head").isEmpty(); // for the scripts of India Qt makes one of boxes
+            !run.rawFont().fontTable("head").isEmpty(); // for Indic scripts, Qt synthesizes a font of boxes
         return isFont && std::ranges::all_of(run.glyphIndexes(), [&](quint32 glyph) {
             return glyph != 0 && (where == DrawnOn::Screen || !run.rawFont().pathForGlyph(glyph).isEmpty());
         });

@@ -1,6 +1,6 @@
 #pragma once
 
-// Characters for which no font is there: they are drawn as boxes, or not at all.
+// Detects characters that no available font can render. They appear as boxes, or not at all.
 
 #include <QFont>
 #include <QList>
@@ -11,15 +11,16 @@ class QWidget;
 
 namespace halab::app {
 
-/// A PDF takes outlines only, and emoji in colour have none.
+/// Where text is rendered. A PDF can only contain outline glyphs, which excludes colour emoji.
 enum class DrawnOn { Screen, Paper };
 
-/// Each once, in the order of the text. Of many, the first few and one more.
+/// Returns the distinct characters of `text` that can't be rendered, in order. Stops at one more than
+/// formatCodePoints() lists.
 QList<char32_t> missingLetters(const QString& text, const QFont& font, DrawnOn where);
-/// "U+738B U+5C0F …": they cannot stand for themselves.
+/// Formats the first few characters as "U+738B U+5C0F …", for characters that can't be displayed directly.
 QString codesOf(const QList<char32_t>& letters);
 
-/// For the place below a field for one's name: it is seen while the name has such characters.
+/// Creates a label to put below a name field. It is visible while the field contains characters that can't be rendered.
 QWidget* noteOnMissingLetters(QLineEdit& name);
 
 } // namespace halab::app

@@ -12,7 +12,7 @@ namespace halab::app {
 
 namespace {
 
-constexpr int frame = 2; ///< of the field, also when it has the focus
+constexpr int frame = 2; ///< in pixels, with or without focus
 
 } // namespace
 

@@ -6,8 +6,8 @@ class QToolButton;
 
 namespace halab::app {
 
-/// A number with − and + beside it: for the mouse, and for who does not know what the arrow keys do. Enter says that
-/// the number is meant.
+/// A number input with − and + buttons, for mouse users and anyone who doesn't know about the arrow keys. Pressing
+/// Enter submits the value.
 class NumberField : public QDoubleSpinBox {
     Q_OBJECT
 
@@ -28,6 +28,7 @@ private:
     QToolButton* makeButton(const char* name, const QString& text, int steps);
     int buttonWidth() const;
     void applyTheme();
+    /// Disables − at the minimum and + at the maximum.
     void showLimits();
 
     QToolButton* m_less = nullptr;

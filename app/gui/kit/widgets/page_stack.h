@@ -4,8 +4,8 @@
 
 namespace halab::app {
 
-/// Pages of which the shown one alone says how much room is needed. (QStackedWidget asks all of them, and a text on a
-/// page that was never shown is as high as its width at first makes it.)
+/// A QStackedWidget whose minimum size depends only on the current page. QStackedWidget considers all pages, and
+/// wrapped text on a page that was never shown reports the height for its initial width.
 class PageStack : public QStackedWidget {
 public:
     explicit PageStack(QWidget* parent = nullptr)

@@ -16,7 +16,7 @@ protected:
     {
         if (event->type() != QEvent::Wheel)
             return QObject::eventFilter(watched, event);
-        event->ignore(); // so the widget around the input gets it
+        event->ignore(); // propagates the event to the parent widget
         return true;
     }
 };

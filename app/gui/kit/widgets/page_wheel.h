@@ -4,7 +4,8 @@ class QWidget;
 
 namespace halab::app {
 
-/// The wheel scrolls the page in which an input stands, and neither changes the input nor gives it the focus.
+/// Makes `input` ignore the mouse wheel, so that the wheel scrolls the enclosing page instead of changing or focusing
+/// the input.
 void leaveWheelToPage(QWidget* input);
 
 } // namespace halab::app

@@ -4,7 +4,7 @@ class QTableView;
 
 namespace halab::app {
 
-/// A table that is read row by row: one row is chosen at a time, and no grid stands between them. Tab leaves it.
+/// Configures `table` as a list of rows: single-row selection, no grid, and Tab moves the focus out of the table.
 void makeRowTable(QTableView& table);
 
 } // namespace halab::app

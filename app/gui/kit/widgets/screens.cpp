@@ -12,7 +12,7 @@ QScreen* otherScreen(const QScreen* own)
 {
     const auto screens = QGuiApplication::screens();
     const auto found = std::ranges::find_if(screens, [own](const QScreen* one) {
-        return one != own && !one->geometry().intersects(own->geometry()); // a mirrored one is the same to the eye
+        return one != own && !one->geometry().intersects(own->geometry()); // skip mirrored screens
     });
     return found == screens.end() ? nullptr : *found;
 }

@@ -1,11 +1,14 @@
 #pragma once
 
+// Helpers for showing a window on a second screen.
+
 class QScreen;
 class QWidget;
 
 namespace halab::app {
 
-/// Another screen than this one that shows something else, as a projector does; null where there is none.
+/// Returns a screen, such as a projector, that is neither `current` nor a mirror of it. Returns nullptr if there is
+/// none.
 QScreen* otherScreen(const QScreen* own);
 
 void fillScreen(QWidget& window, const QScreen* screen);

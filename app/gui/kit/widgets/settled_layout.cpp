@@ -7,7 +7,7 @@ namespace halab::app {
 
 void settleLayouts()
 {
-    constexpr int levelsMax = 16; // of layouts within layouts; a round without work costs nothing
+    constexpr int levelsMax = 16; // layout nesting depth; an idle pass is cheap
     for (int level = 0; level < levelsMax; ++level)
         QCoreApplication::sendPostedEvents(nullptr, QEvent::LayoutRequest);
 }

@@ -2,8 +2,8 @@
 
 namespace halab::app {
 
-/// Carries out at once what layouts have put off. Each level of nested layouts puts it off for one more round of the
-/// event loop, and what is painted in between has the heights of other widths.
+/// Processes all pending layout requests now. Each level of nested layouts otherwise takes one more event loop
+/// iteration, and frames painted in between use heights computed for stale widths.
 void settleLayouts();
 
 } // namespace halab::app

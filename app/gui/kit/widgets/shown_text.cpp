@@ -14,7 +14,8 @@ namespace halab::app {
 
 namespace {
 
-/// A label is polished before it is first seen, a tooltip (which is one) before it has its text.
+/// Switches labels from Qt::AutoText to plain text when they are polished. That happens before a label is first shown,
+/// and before a tooltip (also a label) receives its text.
 class PlainLabels : public QObject {
 public:
     using QObject::QObject;
@@ -30,7 +31,7 @@ public:
 
 } // namespace
 
-/// U+2060 would be the newer one, but few fonts have it: it comes from another one, and the whole line gets higher.
+/// U+FEFF is used instead of the newer U+2060, which few fonts have. A fallback font would make the line taller.
 constexpr QChar breakHere(0x200B), noBreakHere(0xFEFF);
 
 QString shownText(std::string_view text) { return QString::fromStdString(visibleText(text)); }
@@ -39,7 +40,7 @@ QString shownLine(std::string_view text) { return QString::fromStdString(visible
 QString shownLine(const QString& text) { return shownLine(std::string_view(text.toStdString())); }
 QString shownName(const QString& text) { return shownLine(text).replace(u'&', QStringLiteral("&&")); }
 
-/// The hyphens of a flag stay with its name: alone at the end of a line they would not be typed.
+/// Keeps a flag's leading hyphens attached to its name. Left at the end of a line, they are easy to miss when typing.
 QString breakable(QString text)
 {
     static const QRegularExpression flag(QStringLiteral("((?<![\\w-])--?)(?=\\w)"));
@@ -64,13 +65,15 @@ QString withEachMatch(
 
 namespace {
 
-/// Qt would break a line after each of these signs.
+/// Inserts a no-break character after each punctuation mark at which Qt would wrap.
 QString inOnePiece(QString word)
 {
     static const QRegularExpression sign(QStringLiteral("([-/?!|}])(?=.)"));
     return word.replace(sign, QStringLiteral("\\1") + noBreakHere);
 }
 
+/// Inserts break hints into a word longer than `charsMax`. Each recursion `level` allows less desirable break
+/// positions.
 QString inPiecesThatFit(const QString& word, int lettersMax, std::size_t level = 0)
 {
     static const std::array places{QRegularExpression(QStringLiteral("(?<=[,=({])")),
@@ -114,8 +117,8 @@ void takeTextsAsTheyAre()
         return;
     filter = new PlainLabels(qApp);
     qApp->installEventFilter(filter);
-    // A label's long words may break where we put U+200B, and a unit stays with its number; a command that is pasted
-    // must have neither.
+    // Strip our zero-width break hints and no-break spaces from text copied out of a label. They would corrupt a pasted
+    // command.
     QObject::connect(QGuiApplication::clipboard(), &QClipboard::changed, filter, [](QClipboard::Mode mode) {
         auto text = QGuiApplication::clipboard()->text(mode);
         const auto* label = qobject_cast<const QLabel*>(QApplication::focusWidget());

@@ -1,9 +1,9 @@
 #pragma once
 
-// Texts from outside (alerts, silences, labs, answers of receivers) on their way into the window.
+// Prepares untrusted text (alerts, silences, labs, receiver responses) for display, and controls where it wraps.
 //
-// No widget reads markup out of them, and what would turn the words around them or hide is spelled out
-// (base/visible.h). Markup of our own is made in markup.h.
+// Widgets never interpret such text as markup, and bidirectional controls and invisible characters are escaped
+// (base/visible.h). For trusted rich text, see markup.h.
 
 #include <QString>
 
@@ -14,40 +14,42 @@ class QRegularExpression;
 
 namespace halab::app {
 
-/// The text as a widget may show it; may have several lines.
+/// Escapes control and invisible characters for display. Keeps line breaks.
 QString shownText(std::string_view text);
 QString shownText(const QString& text);
 
-/// A name, a title, a value: what has one line. A text cannot begin a line of ours.
+/// Like sanitizeText(), but also escapes line breaks, so that a name, title or value can't fake a line of our output.
 QString shownLine(std::string_view text);
 QString shownLine(const QString& text);
 
-/// The same for menus, buttons and labels of a field, where a & marks the next letter.
+/// Like sanitizeLine(), but also escapes &, which marks a mnemonic in menus, buttons and field labels.
 QString shownName(const QString& text);
 
-/// The same text, whose long words may break after a comma, /, = or _; copied out of a label it is as before.
+/// Lets long words wrap after a comma, /, = or _. The inserted characters are removed when the text is copied from a
+/// label.
 QString breakable(QString text);
 
-/// The text with each match of `pattern` as `change` makes it.
+/// Returns `text` with each match of `pattern` replaced by the result of `transform`.
 QString withEachMatch(
     const QString& text, const QRegularExpression& pattern, const std::function<QString(QString)>& change);
 
-/// So many letters of code fit into a line of any pane.
+/// The number of code characters that fit on one line in every pane.
 inline constexpr int codeLettersMax = 26;
 
-/// Code whose names are not broken at the end of a line. Only a word with more than `lettersMax` letters breaks: after
-/// = or a comma if that is enough, else after /, and inside a name only if the name alone is too long. Copied as
-/// before.
+/// Inserts line break hints that keep identifiers in one piece. Only words longer than `charsMax` may wrap: preferably
+/// after = or a comma, then after /, and inside an identifier only if it is too long by itself. The hints are removed
+/// when the text is copied from a label.
 QString withWholeNames(const QString& code, int lettersMax = codeLettersMax);
 
-/// The same text, whose numbers stay in one line with their units; copied out of a label it is as before.
+/// Joins numbers to their units with no-break spaces, which become ordinary spaces when the text is copied from a
+/// label.
 QString withUnits(QString text);
 
-/// The same text, whose numbers stay in one line with their units, and whose flags stay whole; copied as before.
+/// Like keepUnitsWithNumbers(), but also prevents line breaks inside --flags.
 QString unbroken(const QString& text);
 
-/// From now on every label, tooltip and message box of the program takes its text as it is, unless it was told
-/// otherwise: Qt's own default is to look for tags.
+/// Makes every label, tooltip and message box show plain text unless its format is set explicitly. By default, Qt
+/// auto-detects HTML. Also strips line break hints from text that is copied from a label.
 void takeTextsAsTheyAre();
 
 } // namespace halab::app

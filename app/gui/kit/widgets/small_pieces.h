@@ -1,6 +1,6 @@
 #pragma once
 
-// What many pages are put together from.
+// Factory functions for small widgets that many pages use.
 
 #include "gui/kit/platform/keys.h"
 
@@ -9,7 +9,7 @@
 
 namespace halab::app {
 
-/// A line between two parts of a page.
+/// Creates a one-pixel horizontal separator.
 inline QFrame* makeHairline(QWidget* parent)
 {
     auto* line = new QFrame(parent);
@@ -18,7 +18,7 @@ inline QFrame* makeHairline(QWidget* parent)
     return line;
 }
 
-/// A button with a picture alone; `text` is what it does, for the tooltip and for who hears the window.
+/// Creates an icon-only button. `text` describes its action, for the tooltip and for screen readers.
 inline QToolButton* makeIconButton(QWidget* parent, const char* name, const QString& text, const QString& keys)
 {
     auto* button = new QToolButton(parent);

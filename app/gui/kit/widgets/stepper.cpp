@@ -12,9 +12,9 @@ namespace halab::app {
 
 namespace {
 
-// In letters of 13 pixels: 118 × 32.
+// In multiples of the font size: 118 × 32 pixels with a 13-pixel font.
 constexpr double stepperWidth = 118.0 / 13, stepperHeight = 32.0 / 13;
-constexpr int stepperFrame = 2; ///< also when it has the focus
+constexpr int stepperFrame = 2; ///< in pixels, with or without focus
 
 } // namespace
 
@@ -54,7 +54,7 @@ QSize Stepper::sizeHint() const
     return {qRound(stepperWidth * Theme::letter()), qRound(stepperHeight * Theme::letter())};
 }
 
-/// Without marking the number, as Qt does: it is read more often than it is typed.
+/// Unlike QSpinBox, leaves the number unselected, because it is read more often than it is retyped.
 void Stepper::stepBy(int steps)
 {
     QSpinBox::stepBy(steps);
@@ -65,7 +65,7 @@ void Stepper::keyPressEvent(QKeyEvent* event)
 {
     if (event->key() == Qt::Key_Plus || event->key() == Qt::Key_Minus)
         return stepBy(event->key() == Qt::Key_Plus ? 1 : -1);
-    // A digit is the new number, not one more digit of the old one, where one digit is all there is room for.
+    // If the range only allows one digit, a typed digit replaces the value instead of being appended.
     constexpr int oneDigit = 9;
     if (maximum() <= oneDigit && !event->text().isEmpty() && event->text().front().isDigit())
         selectAll();

@@ -6,7 +6,8 @@ class QToolButton;
 
 namespace halab::app {
 
-/// How many of something: the number between − and +. Arrow keys, + and − change it, digits set it.
+/// A spin box for counts, with the number between − and + buttons. The arrow, + and − keys step the value, and digits
+/// set it.
 class Stepper : public QSpinBox {
     Q_OBJECT
 
@@ -24,6 +25,7 @@ protected:
 private:
     QToolButton* makeButton(const char* name, const QString& text, int steps);
     void applyTheme();
+    /// Disables − at the minimum and + at the maximum.
     void showLimits();
 
     QToolButton* m_less = nullptr;

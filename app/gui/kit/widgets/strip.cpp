@@ -51,7 +51,7 @@ void Strip::announce()
 
 void Strip::resizeEvent(QResizeEvent* event)
 {
-    constexpr double besideFrom = 40; // letters
+    constexpr double besideFrom = 40; // in multiples of the font size
     QFrame::resizeEvent(event);
     m_parts->setDirection(width() >= besideFrom * Theme::letter() ? QBoxLayout::LeftToRight : QBoxLayout::TopToBottom);
 }

@@ -9,20 +9,20 @@ namespace halab::app {
 
 class WrapLabel;
 
-/// At the window's upper edge: a few sentences and their buttons, which stand below them on a phone. It keeps nobody
-/// from working, and is hidden until it has something to say.
+/// A non-modal bar at the top of the window, with a short message and buttons. In narrow windows the buttons move below
+/// the text. The bar is hidden while it has no message.
 class Strip : public QFrame {
 public:
-    /// `name` is the object name of its text.
+    /// `name` is the object name of the message label.
     Strip(const QString& name, QWidget* parent);
 
     QString text() const;
 
 protected:
     QPushButton* addButton(const QString& name, const QString& text = {});
-    /// `role` is the look of the text. Without a text the strip goes.
+    /// Shows `text`, styled by the style sheet property `role`. An empty text hides the bar.
     void showText(const QString& text, const QString& role = {});
-    /// Has a screen reader read the text at once.
+    /// Makes screen readers announce the message immediately.
     void announce();
 
     void resizeEvent(QResizeEvent* event) override;

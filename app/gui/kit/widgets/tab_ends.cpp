@@ -6,7 +6,7 @@ namespace halab::app {
 
 namespace tab_ends_detail {
 
-/// The next stop after `from` within this round; null if there is none.
+/// Returns the tab stop after `from` in the given direction, or nullptr if the chain would wrap around.
 QWidget* stopAfter(QWidget& window, QWidget& from, bool isForward)
 {
     const auto step = isForward ? &QWidget::nextInFocusChain : &QWidget::previousInFocusChain;

@@ -1,14 +1,15 @@
 #pragma once
 
-// Qt's Tab goes round and round. In a frame of another page it has a first and a last stop.
+// Finds the first and last tab stop of a window. Qt's focus chain wraps around, but when the application is embedded in
+// another page, the focus must be able to enter and leave it.
 
 class QWidget;
 
 namespace halab::app {
 
-/// Whether Tab, or else Shift+Tab, would begin the next round.
+/// Returns true if Tab (or Shift+Tab, if `isForward` is false) would wrap around.
 bool isAtTabEnd(QWidget& window, bool isForward);
-/// Gives the keyboard to the first stop, or else to the last.
+/// Focuses the first tab stop, or the last if `isForward` is false.
 void enterByTab(QWidget& window, bool isForward);
 
 } // namespace halab::app

@@ -15,7 +15,7 @@ namespace halab::app {
 
 namespace {
 
-/// A tooltip without tags does not break its lines by itself.
+/// Wraps text at about 60 characters, because Qt doesn't wrap plain-text tooltips.
 QString tipLines(const QString& text)
 {
     constexpr qsizetype letters = 60;
@@ -44,7 +44,7 @@ TermLabel::TermLabel(QWidget* parent)
     setTextInteractionFlags(Qt::TextSelectableByMouse | Qt::LinksAccessibleByMouse);
     connect(&Theme::instance(), &Theme::changed, this, &TermLabel::render);
     connect(this, &QLabel::linkActivated, this, [this](const QString& link) {
-        m_pointedAt = link; // a finger has not pointed at it before
+        m_pointedAt = link; // a tap has no preceding hover
         explain(QCursor::pos());
     });
     connect(this, &QLabel::linkHovered, this, [this](const QString& link) {
@@ -81,7 +81,7 @@ int TermLabel::codeLetters() const
 {
     auto code = Theme::mono();
     code.setPixelSize(std::max(1, fontInfo().pixelSize()));
-    return int(contentsRect().width() / QFontMetricsF(code).horizontalAdvance(u'0')) - 1; // a full stop may follow
+    return int(contentsRect().width() / QFontMetricsF(code).horizontalAdvance(u'0')) - 1; // leave space for a full stop
 }
 
 void TermLabel::resizeEvent(QResizeEvent* event)

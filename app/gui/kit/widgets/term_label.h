@@ -9,14 +9,15 @@
 
 namespace halab::app {
 
-/// A lab's text that explains its terms: point at one with a thin line below it, or click it. A screen reader gets
-/// the explanations as the text's description.
+/// A label for lab text that underlines glossary terms and shows their definitions on hover or click. Screen readers
+/// get the definitions as the accessible description.
 class TermLabel : public WrapLabel {
     Q_OBJECT
 
 public:
     explicit TermLabel(QWidget* parent = nullptr);
-    /// `terms` are the ones to explain here (gui/kit/widgets/term_marks.h); `lineHeight` is in percent.
+    /// Renders `markdown` and links the given glossary `terms` (indexes into Glossary::terms()). `lineHeight` is in
+    /// percent.
     void showText(std::string_view markdown, const QSet<int>& terms, int lineHeight = 100);
 
 protected:
@@ -25,14 +26,14 @@ protected:
 
 private:
     void render();
-    int codeLetters() const; ///< that fit into a line
+    int codeLetters() const;
     void explain(const QPoint& where);
 
     std::string m_markdown;
     QSet<int> m_terms;
     int m_lineHeight = 100;
-    int m_codeLetters = 0; ///< for which the text was made
-    QString m_pointedAt; ///< a link
+    int m_codeLetters = 0; ///< at the time of the last render()
+    QString m_pointedAt; ///< "term:INDEX", or empty
 };
 
 } // namespace halab::app

@@ -11,9 +11,10 @@ namespace halab::app {
 
 namespace {
 
+/// Returns the replacement for `word`, an occurrence of the glossary term with index `term`.
 using Change = std::function<QString(const QString& word, int term, bool isCode)>;
 
-/// Of a text without tags.
+/// `text` must not contain tags.
 QString changeWords(const QString& text, const Change& change)
 {
     QString out;
@@ -25,7 +26,7 @@ QString changeWords(const QString& text, const Change& change)
     return out + text.mid(end);
 }
 
-/// Code may have places for a line break in it.
+/// Replaces a code span that consists of exactly one term, ignoring any line break hints in it.
 QString changeCode(const QString& code, const Change& change)
 {
     const auto plain = QString(code).remove(QChar(0x200B)).remove(QChar(QChar::ByteOrderMark));
@@ -33,12 +34,12 @@ QString changeCode(const QString& code, const Change& change)
     return uses.size() == 1 && uses.first().size == plain.size() ? change(code, uses.first().term, true) : code;
 }
 
-/// The text with each term as `change` has it.
+/// Applies `replacer` to each term outside bold and italic text.
 QString changeTerms(const QString& html, const Change& change)
 {
     static const QRegularExpression piece(QStringLiteral("<(/?)(\\w+)[^>]*>|[^<]+"));
     QString out;
-    int names = 0; // how many tags say that this is one
+    int names = 0; // number of open <b> and <i> tags
     bool isCode = false;
     for (auto pieces = piece.globalMatch(html); pieces.hasNext();) {
         const auto found = pieces.next();
@@ -73,7 +74,8 @@ QString withTerms(const QString& html, QSet<int> terms)
     const auto& colors = Theme::instance().colors();
     const auto line = QStringLiteral("color:%1; text-decoration:underline; text-decoration-color:%2")
                           .arg(colors.text.name(), colors.muted.name());
-    // Code has a colour instead: a line would hide its underscores, and group_wait would be typed as "group wait".
+    // Colour code instead of underlining it. An underline would hide underscores, so group_wait would read as "group
+    // wait".
     const auto color = QStringLiteral("color:%1; text-decoration:none").arg(colors.accentText.name());
     return changeTerms(html, [&](const QString& word, int term, bool isCode) {
         return terms.remove(term) ? QStringLiteral("<a href=\"term:%1\" style=\"%2\">%3</a>")

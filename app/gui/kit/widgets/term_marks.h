@@ -1,18 +1,18 @@
 #pragma once
 
-// The terms of the glossary in a lab's text, as markup.h has it. Bold and italic words are names of nodes and buttons:
-// they are no terms. Code is one if there is nothing else in it.
+// Finds and links glossary terms in the HTML that markup.h produces. Bold and italic text is skipped, because it names
+// nodes and buttons. A code span matches only if it consists of exactly one term.
 
 #include <QSet>
 #include <QString>
 
 namespace halab::app {
 
-/// By their places in Glossary::terms().
+/// Returns the terms used in `html`, as indexes into Glossary::terms().
 QSet<int> termsIn(const QString& html);
 
-/// The same text with a thin line below the first use of each of these terms; code has another colour instead. It is a
-/// link to "term:PLACE".
+/// Turns the first use of each of `terms` into a link to "term:INDEX". Links are underlined, except in code, where they
+/// are coloured.
 QString withTerms(const QString& html, QSet<int> terms);
 
 } // namespace halab::app

@@ -19,10 +19,11 @@ namespace touch_detail {
 constexpr char keepsDrags[] = "keepsDrags";
 constexpr char takesPinches[] = "takesPinches";
 constexpr int stayMs = 600;
-constexpr int samePlace = 24; ///< pixels between the two taps of a double click
+constexpr int samePlace = 24; ///< in pixels
 constexpr QPointF outside(-10'000, -10'000);
 
-/// The page that can move in this direction, unless something below the finger means itself.
+/// Returns the nearest enclosing scroll area that can scroll along `delta`. Returns nullptr if there is none, or if a
+/// nearer widget handles drags itself.
 QAbstractScrollArea* areaOf(QWidget* below, const QPointF& way)
 {
     const bool isUp = std::abs(way.y()) > std::abs(way.x());
@@ -73,7 +74,7 @@ void Touch::pinch(const QTouchEvent& touch)
     if (!below || !below->property(touch_detail::takesPinches).toBool())
         return;
     m_timer.stop();
-    if (std::exchange(m_phase, Phase::Stayed) != Phase::Stayed) // the first finger is no mouse any more
+    if (std::exchange(m_phase, Phase::Stayed) != Phase::Stayed) // stop treating the first finger as a mouse
         letGo();
     const int turn = before > 0 ? qRound(std::log(m_span / before) / std::log(zoomOfNotch) * notch) : 0;
     QWheelEvent wheel(below->mapFromGlobal(between.center()), between.center(), {}, {0, turn}, Qt::NoButton,
@@ -81,8 +82,8 @@ void Touch::pinch(const QTouchEvent& touch)
     QApplication::sendEvent(below, &wheel);
 }
 
-/// Qt makes a mouse of a finger where nobody asks for touches. Windows get each event once, their widgets perhaps many
-/// times.
+/// Handles the mouse events that Qt synthesizes from unhandled touches. Filters at window level, because a window
+/// receives each event once, while its widgets may receive it several times.
 bool Touch::eventFilter(QObject* watched, QEvent* event)
 {
     const auto type = event->type();
@@ -100,7 +101,7 @@ bool Touch::eventFilter(QObject* watched, QEvent* event)
     if (type == QEvent::MouseButtonDblClick)
         return tapAgain(*watched, *mouse);
     if (type == QEvent::MouseButtonRelease && m_phase == Phase::Scrolling) {
-        // Not where the finger is now: a link would take it for a click.
+        // Release off screen. At the finger's position, a link would treat the release as a click.
         m_phase = Phase::Nothing;
         QMouseEvent release(
             type, touch_detail::outside, touch_detail::outside, mouse->button(), mouse->buttons(), mouse->modifiers());
@@ -122,7 +123,8 @@ void Touch::press(const QPointF& at)
     m_timer.start();
 }
 
-/// Qt 6.8 makes a double click of any two quick taps, and then keeps the second press from the widgets.
+/// Turns a double click made of two distant taps back into a press. Qt 6.8 reports any two quick taps as a double click
+/// and withholds the second press from the widgets.
 bool Touch::tapAgain(QObject& window, const QMouseEvent& doubleClick) const
 {
     if (QLineF(m_before, m_from).length() <= touch_detail::samePlace)
@@ -159,7 +161,7 @@ void Touch::scrollTo(const QPointF& at)
     m_last += way;
 }
 
-/// A tooltip goes with the next event of a mouse: it comes after this one.
+/// Queues the tooltip after a long press. If it were shown now, this release event would hide it again.
 bool Touch::release(const QPointF& at)
 {
     m_timer.stop();

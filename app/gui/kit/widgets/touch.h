@@ -12,18 +12,19 @@ class QWidget;
 
 namespace halab::app {
 
-/// What a mouse does with its right button, its wheel or by staying in a place, a finger does here. Staying opens the
-/// menu of what lies below it, or else its tooltip; moving scrolls the page. A mouse is left alone.
+/// An application-wide event filter that gives touch input the equivalents of right click, wheel and hover. A long
+/// press opens the context menu, or the tooltip if there is no menu. Dragging scrolls. Real mouse events are not
+/// affected.
 class Touch : public QObject {
     Q_OBJECT
 
 public:
-    /// For all windows of the program. Once is enough, more do no harm.
+    /// Installs the filter for all windows. Safe to call more than once.
     static void install();
 
-    /// A finger that moves on `widget` means it, and not the page: a slider, a range to be chosen.
+    /// Lets `widget` handle touch drags itself instead of scrolling the page, as a slider or range selector must.
     static void keepDrags(QWidget& widget);
-    /// Two fingers that spread or close on `widget` are its wheel with Ctrl, as they are on a web page.
+    /// Converts pinch gestures on `widget` to Ctrl+wheel events, as browsers do.
     static void takePinches(QWidget& widget);
 
 protected:
@@ -33,22 +34,24 @@ private:
     explicit Touch(QObject* parent);
 
     void press(const QPointF& at);
+    /// This and the next two handlers return true if they consumed the event.
     bool tapAgain(QObject& window, const QMouseEvent& doubleClick) const;
     bool move(const QPointF& at);
     bool release(const QPointF& at);
     void pinch(const QTouchEvent& touch);
     void stay();
     void scrollTo(const QPointF& at);
-    /// The widget below is not clicked any more.
+    /// Sends the pressed widget a release outside its bounds, so that the press doesn't become a click.
     void letGo();
 
+    /// The state of the current gesture. A pinch also counts as LongPressed.
     enum class Phase { Nothing, Pressed, Scrolling, Stayed };
 
     Phase m_phase = Phase::Nothing;
-    QPointF m_from; ///< on the screen, as all places here
-    QPointF m_before; ///< where the tap before this one began
+    QPointF m_from; ///< all positions are in screen coordinates
+    QPointF m_before;
     QPointF m_last;
-    qreal m_span = 0; ///< between two fingers; 0 = there are not two
+    qreal m_span = 0; ///< 0 unless exactly two fingers are down
     QPointer<QWidget> m_below;
     QPointer<QAbstractScrollArea> m_area;
     QTimer m_timer;

@@ -1,5 +1,7 @@
 #pragma once
 
+// Reads files that the user has chosen or dropped, with a size limit.
+
 #include "base/result.h"
 
 #include <QString>
@@ -9,9 +11,9 @@
 
 namespace halab::app {
 
-/// The text of a file that somebody chose or dropped; at most `bytesMax` of it are taken.
+/// Reads a text file. Returns an error if it is not a regular file, is larger than `bytesMax`, or is not UTF-8 text.
 Result<std::string> readUserFile(const QString& path, std::uint64_t bytesMax);
-/// The same for one that need not be a text.
+/// Like readUserFile(), but accepts binary content.
 Result<std::string> readUserBytes(const QString& path, std::uint64_t bytesMax);
 
 } // namespace halab::app

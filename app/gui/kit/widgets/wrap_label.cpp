@@ -6,8 +6,8 @@ namespace halab::app {
 
 namespace {
 
-/// Before a layout has given it a width. A dialog takes its first size from that, and with the few pixels of a new
-/// widget it would be as high as a column of single words.
+/// The width until a layout assigns one. A dialog derives its initial size from it. With the small default width of a
+/// new widget, the text would wrap after every word and the dialog would be far too tall.
 constexpr int widthAtFirst = 440;
 
 } // namespace

@@ -5,7 +5,7 @@
 #include <emscripten.h>
 #include <emscripten/val.h>
 
-// web/page/address.js has the other end.
+// The JavaScript side is in web/page/address.js.
 
 // clang-format off
 EM_JS(void, halab_watch_address, (void* bar), {
@@ -17,7 +17,7 @@ namespace halab::app {
 
 namespace address_detail {
 
-/// It lives as long as the page.
+/// Implements AddressBar with the History API. Must live as long as the page, because JavaScript holds a pointer to it.
 class BrowsersBar final : public AddressBar {
 public:
     BrowsersBar() { halab_watch_address(static_cast<AddressBar*>(this)); }

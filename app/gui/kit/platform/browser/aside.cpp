@@ -11,7 +11,7 @@ void workAside(std::function<void()> work) { QTimer::singleShot(0, qApp, std::mo
 
 void workAsideInSteps(std::function<bool()> step)
 {
-    constexpr int twoFrames = 35; // milliseconds
+    constexpr int twoFrames = 35; // About two frames.
     QTimer::singleShot(twoFrames, qApp, [step = std::move(step)]() mutable {
         if (step())
             workAsideInSteps(std::move(step));

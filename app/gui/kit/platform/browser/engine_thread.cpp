@@ -5,7 +5,7 @@
 
 namespace halab::app {
 
-/// The page has one thread: the worker stays on it.
+/// The web build has only one thread, so the worker stays on it.
 EngineThread::EngineThread(QObject* worker, const char* /*name*/)
     : m_worker(worker)
 {
@@ -13,7 +13,7 @@ EngineThread::EngineThread(QObject* worker, const char* /*name*/)
 
 EngineThread::~EngineThread()
 {
-    QCoreApplication::sendPostedEvents(m_worker); // what it was asked before
+    QCoreApplication::sendPostedEvents(m_worker); // Finish the calls already queued.
     delete m_worker;
 }
 

@@ -16,7 +16,8 @@
 #include <map>
 #include <string>
 
-/// The browser's own dialog. What was chosen is copied to the folder `into`, in the order of the browser.
+/// Opens the browser's file dialog and copies the chosen files into the folder `into`. Then calls halab_files_chosen()
+/// with the request ID `question`.
 // clang-format off
 EM_JS(void, halab_choose_files, (int question, const char* accept, int many, int folders, const char* into, double bytesMax, int filesMax), {
     const target = UTF8ToString(into);
@@ -41,15 +42,15 @@ EM_JS(void, halab_choose_files, (int question, const char* accept, int many, int
     });
     input.addEventListener("cancel", () => {
         input.remove();
-        _halab_files_chosen(question, 1); // nothing
+        _halab_files_chosen(question, 1); // Finish without files.
     });
-    document.body.appendChild(input); // some browsers forget one that stands nowhere
+    document.body.appendChild(input); // Some browsers discard a detached input.
     input.click();
 });
 // clang-format on
 
-/// Copies what is dropped on the page to the folders 1, 2, … in `into`. Qt's own events name no file before it is
-/// dropped, and bring no folders.
+/// Copies each drop on the page into a new subfolder (1, 2, …) of `into`. Qt's own events name no files before the
+/// drop, and don't support folders.
 // clang-format off
 EM_JS(void, halab_take_dropped, (const char* into, double bytesMax, int filesMax), {
     const parent = UTF8ToString(into);
@@ -61,7 +62,7 @@ EM_JS(void, halab_take_dropped, (const char* into, double bytesMax, int filesMax
             found.push({path : entry.fullPath, file : await new Promise((take, fail) => entry.file(take, fail))});
             return;
         }
-        const reader = entry.createReader(); // which gives some at a time
+        const reader = entry.createReader(); // Returns entries in batches.
         for (let some = [entry]; some.length > 0 && found.length <= filesMax;) {
             some = await new Promise((take, fail) => reader.readEntries(take, fail));
             for (const one of some)
@@ -110,33 +111,38 @@ namespace halab::app {
 
 namespace files_detail {
 
+/// Limits on the total size and the number of files in one selection or drop.
 constexpr double bytesMax = 256.0 * 1024 * 1024;
 constexpr int filesMax = 2000;
 
+/// Provides tr() with the translation context of this file.
 struct FilesText {
     Q_DECLARE_TR_FUNCTIONS(BrowserFiles)
 };
 
+/// A file dialog or drop target that waits for the browser to copy files into `folder`.
 struct Question {
     QPointer<QWidget> parent;
     QString folder;
     TakeFiles chosen;
 };
 
+/// Returns the open file dialogs, by request ID.
 std::map<int, Question>& questions()
 {
     static std::map<int, Question> all;
     return all;
 }
 
-/// Whoever takes what is dropped.
+/// Returns the registered recipient of dropped files.
 Question& dropped()
 {
     static Question one;
     return one;
 }
 
-/// "Logs (*.log *.txt);;All files (*)" → ".log,.txt"; without a limit where the first kind has none.
+/// Converts the first filter for an HTML file input: "Logs (*.log *.txt);;All files (*)" → ".log,.txt". Empty, which
+/// accepts all files, if it has no suffixes.
 QString endingsOf(const QString& kinds)
 {
     static const QRegularExpression ending(QStringLiteral("\\*(\\.\\w+)"));
@@ -146,7 +152,7 @@ QString endingsOf(const QString& kinds)
     return out.join(u',');
 }
 
-/// The tab's own files, which go with it.
+/// Creates a new subfolder of `parent` in the tab's temporary file system and returns its path.
 QString newFolder(const QString& parent)
 {
     static int last = 0;
@@ -155,6 +161,7 @@ QString newFolder(const QString& parent)
     return path;
 }
 
+/// Opens the browser's picker for one file, `many` files, or a folder.
 void ask(QWidget* parent, const FileQuestion& question, bool many, bool folders, const TakeFiles& chosen)
 {
     static int last = 0;
@@ -164,7 +171,7 @@ void ask(QWidget* parent, const FileQuestion& question, bool many, bool folders,
         folder.toUtf8().constData(), bytesMax, filesMax);
 }
 
-/// A folder that was chosen is the one that the files came with.
+/// Passes the top-level entries of the request's folder to its callback. A chosen folder is one such entry.
 void answer(const Question& question)
 {
     QStringList paths;
@@ -176,6 +183,7 @@ void answer(const Question& question)
         question.chosen(paths);
 }
 
+/// Shows a message that the chosen files exceed the limits.
 void refuse(QWidget* parent)
 {
     auto* box = new QMessageBox(QMessageBox::NoIcon, FilesText::tr("HA Lab"),
@@ -186,12 +194,14 @@ void refuse(QWidget* parent)
     box->open();
 }
 
+/// Passes `path` to the callback from the event loop, as a dialog would.
 void later(QWidget* parent, const QString& path, const TakeFile& chosen)
 {
     QMetaObject::invokeMethod(
         parent, [path, chosen] { chosen(path); }, Qt::QueuedConnection);
 }
 
+/// Returns the file's content, or an empty array if it cannot be read.
 QByteArray bytesOf(const QString& path)
 {
     QFile file(path);
@@ -201,7 +211,7 @@ QByteArray bytesOf(const QString& path)
 std::string zipOfFolder(const QString& path)
 {
     std::vector<ZipEntry> entries;
-    const QDir root = QFileInfo(path).dir(); // the folder itself is in it
+    const QDir root = QFileInfo(path).dir(); // Include the folder's own name in the zip.
     for (QDirIterator files(path, QDir::Files | QDir::Hidden, QDirIterator::Subdirectories); files.hasNext();) {
         const auto file = files.next();
         entries.push_back({.name = root.relativeFilePath(file).toStdString(),
@@ -237,7 +247,7 @@ void takeDropped(QWidget* window, const TakeFiles& dropped)
     files_detail::dropped() = {.parent = window, .folder = folder, .chosen = dropped};
 }
 
-/// The browser asks where a download goes, or has a folder for them.
+/// Shows no dialog: the browser decides where the download goes.
 void chooseNewFile(QWidget* parent, const FileQuestion& question, const TakeFile& chosen)
 {
     using namespace files_detail;
@@ -267,6 +277,7 @@ void handOver(const QString& path)
 
 } // namespace halab::app
 
+/// Called from JavaScript when file dialog `number` has closed. `fits` is 0 if the files exceed the limits.
 extern "C" EMSCRIPTEN_KEEPALIVE void halab_files_chosen(int number, int fits)
 {
     using namespace halab::app::files_detail;
@@ -279,6 +290,7 @@ extern "C" EMSCRIPTEN_KEEPALIVE void halab_files_chosen(int number, int fits)
         answer(question.mapped());
 }
 
+/// Called from JavaScript after a drop into subfolder `number`. `fits` is 0 if the files exceed the limits.
 extern "C" EMSCRIPTEN_KEEPALIVE void halab_files_dropped(int number, int fits)
 {
     using namespace halab::app::files_detail;

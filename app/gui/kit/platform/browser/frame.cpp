@@ -13,6 +13,7 @@ namespace halab::app {
 
 namespace frame_detail {
 
+/// Returns the callback stored by setFrameEnteredHandler().
 std::function<void(bool)>& enter()
 {
     static std::function<void(bool)> kept;

@@ -23,7 +23,7 @@ void fitTheScreen(QWidget& dialog)
         fitInto(dialog, dialog.screen()->availableGeometry() - dialog.windowHandle()->frameMargins());
 }
 
-/// After Qt has given it a size and a place.
+/// Fits the dialog after Qt has given it a size and position.
 void fitSoon(QWidget& dialog)
 {
     QMetaObject::invokeMethod(
@@ -66,7 +66,7 @@ bool NewWindows::eventFilter(QObject* watched, QEvent* event)
         new_windows_detail::receive(window);
     if (m_chosen && m_chosen->window() == &window)
         std::exchange(m_chosen, nullptr)->setFocus(Qt::ActiveWindowFocusReason);
-    // The window's picture takes the browser's focus when it appears; a field for text has an element of its own.
+    // A new window's canvas takes the browser's focus. Give it back to the separate element that receives text input.
     if (window.isActiveWindow())
         QMetaObject::invokeMethod(
             this, [] { QGuiApplication::inputMethod()->show(); }, Qt::QueuedConnection);

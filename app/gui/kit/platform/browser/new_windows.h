@@ -6,11 +6,12 @@
 
 namespace halab::app {
 
-/// What a window system does for a window that opens, and a browser does not.
+/// An event filter that does for new windows what a desktop's window system does and a browser does not.
 ///
-/// The keyboard: Qt activates a window here before anything in it can be seen, and then passes over the field that was
-/// chosen to the one after it. A name that is typed at once would be lost.
-/// The size: a dialog fits the screen, also that of a phone. Its frame looks like the window.
+/// Focus: Qt activates a window before its widgets are visible, and then skips from the focused field to the next one,
+/// so that text typed right away would be lost. The filter restores the focus.
+///
+/// Size and style: it fits dialogs to the screen, even a phone's, and styles their frames to match the theme.
 class NewWindows : public QObject {
     Q_OBJECT
 
@@ -21,6 +22,7 @@ protected:
     bool eventFilter(QObject* watched, QEvent* event) override;
 
 private:
+    /// The widget to focus again once its window is shown.
     QPointer<QWidget> m_chosen;
 };
 

@@ -9,7 +9,7 @@
 
 #include <emscripten.h>
 
-/// The frames are elements in the shadow tree of Qt's screen.
+/// Applies the CSS `rules` to the window frames, which are in the shadow DOM of Qt's screen.
 // clang-format off
 EM_JS(void, halab_dress_frames, (const char* rules), {
     const root = document.getElementById("qt-shadow-container").shadowRoot;
@@ -34,6 +34,7 @@ namespace halab::app {
 
 namespace page_manners_detail {
 
+/// Drops input method events for read-only widgets, and forwards them to an open menu as key presses.
 class TypedLetters : public QObject {
 public:
     using QObject::QObject;

@@ -1,14 +1,15 @@
 #pragma once
 
-// Where Qt's windows would be a foreign body in a web page.
+// Workarounds that make Qt's windows look and behave like part of a web page.
 
 namespace halab::app {
 
-/// The frames that Qt draws around dialogs get the window's colours and letters, and lose Qt's logo.
+/// Applies the theme's colours and font to the frames that Qt draws around dialogs, and removes Qt's logo.
 void dressFrames();
-/// Ctrl with +, − or 0 zooms the page, as everywhere else in the browser.
+/// Lets the browser handle Ctrl with +, − or 0, so that they zoom the page as usual.
 void leaveZoomToBrowser();
-/// Qt writes typed letters into the text that has the focus, also if it is only for reading, or behind an open menu.
+/// Keeps Qt from typing into a focused text that is read-only or behind an open menu. An open menu gets the keys
+/// instead.
 void aimTypedLetters();
 
 } // namespace halab::app

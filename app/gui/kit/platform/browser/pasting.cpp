@@ -8,7 +8,8 @@
 
 #include <emscripten.h>
 
-/// The text comes in a file. Qt copies what its clipboard is given to the browser's, which has it already.
+/// Passes pasted text to C++ through the file at `path`. Disables execCommand meanwhile, because Qt would copy the text
+/// back to the browser's clipboard.
 // clang-format off
 EM_JS(void, halab_take_pasted, (const char* path), {
     const file = UTF8ToString(path);
@@ -30,6 +31,7 @@ namespace halab::app {
 
 namespace pasting_detail {
 
+/// The file through which JavaScript passes pasted text.
 constexpr char path[] = "/tmp/pasted";
 
 } // namespace pasting_detail
@@ -38,6 +40,7 @@ void takePastedText() { halab_take_pasted(pasting_detail::path); }
 
 } // namespace halab::app
 
+/// Called from JavaScript on a paste. Puts the text on Qt's clipboard and sends Ctrl+V to the focused widget.
 extern "C" EMSCRIPTEN_KEEPALIVE void halab_pasted()
 {
     QFile file(QString::fromLatin1(halab::app::pasting_detail::path));

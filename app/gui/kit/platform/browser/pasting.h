@@ -1,9 +1,11 @@
 #pragma once
 
+// Pasting from the system clipboard in the browser.
+
 namespace halab::app {
 
-/// Text of other programs is pasted as on a desktop. By Qt's own way Chromium inserts nothing where the page comes
-/// without TLS, as from a class. Before the first window.
+/// Makes pasting from other programs work as on the desktop. With Qt's own handling, Chromium pastes nothing into a
+/// page served without TLS, such as that of a class. Call it before creating the first window.
 void takePastedText();
 
 } // namespace halab::app

@@ -12,7 +12,8 @@
 #include <emscripten.h>
 #include <utility>
 
-/// Asked when the tab is closed or loaded anew, which nobody can put off.
+/// Makes the browser ask for confirmation if the tab is closed or reloaded with unsaved work. The beforeunload handler
+/// must decide synchronously.
 // clang-format off
 EM_JS(void, halab_ask_before_leaving, (), {
     window.addEventListener("beforeunload", (event) => {
@@ -26,6 +27,7 @@ namespace halab::app {
 
 namespace running_detail {
 
+/// Returns the stored callback that reports whether leaving the page would lose work.
 std::function<bool()>& hasWork()
 {
     static std::function<bool()> asked;
@@ -36,7 +38,7 @@ std::function<bool()>& hasWork()
 
 bool hasDisplay() { return true; }
 
-/// The page brings its fonts as files.
+/// Also loads the font files that the web page provides in /fonts.
 std::unique_ptr<QApplication> makeApplication()
 {
     static int argc = 1;
@@ -60,14 +62,15 @@ void askBeforeLeaving(const std::function<bool()>& hasWork)
         halab_ask_before_leaving();
 }
 
-/// Only once: a window that is shown, hidden and shown again is no longer the active one for Qt, and no key reaches it.
+/// Shows the window exactly once. If it is shown, hidden and shown again, Qt no longer treats it as the active window
+/// and it receives no key events.
 void showAtFirst(QWidget& window)
 {
     window.setWindowFlag(Qt::FramelessWindowHint); // the tab has a title already
     window.showMaximized();
 }
 
-/// main() returns to the browser, whose own loop goes on.
+/// Leaks both objects on purpose: main() returns to the browser, whose event loop keeps the application running.
 int runWith(std::unique_ptr<QApplication> application, std::unique_ptr<QWidget> window)
 {
     static_cast<void>(window.release());
@@ -77,6 +80,7 @@ int runWith(std::unique_ptr<QApplication> application, std::unique_ptr<QWidget> 
 
 } // namespace halab::app
 
+/// Called from JavaScript before the page unloads. Returns 1 if there is unsaved work.
 extern "C" EMSCRIPTEN_KEEPALIVE int halab_has_work()
 {
     const auto& hasWork = halab::app::running_detail::hasWork();

@@ -6,7 +6,7 @@
 EM_JS(void, halab_sync_storage, (), { Module.storage.sync(); });
 EM_JS(void, halab_watch_other_tabs, (), { Module.storage.onArrival = _halab_files_arrived; });
 EM_JS(void, halab_ask_to_keep, (), { Module.storage.askToKeep(); });
-/// Later, since a write that fails is in the middle of Qt's settings.
+/// Subscribes to storage failures. The callback is deferred because a write can fail in the middle of a QSettings call.
 EM_JS(void, halab_watch_storage, (), {
     Module.storage.watch((kind) => setTimeout(() => _halab_storage_troubled(kind)));
 });
@@ -16,12 +16,14 @@ namespace halab::app {
 
 namespace storage_detail {
 
+/// Returns the stored callback for storage errors.
 std::function<void(StorageTrouble)>& watcher()
 {
     static std::function<void(StorageTrouble)> one;
     return one;
 }
 
+/// Returns the stored callback for changes made by other tabs.
 std::function<void()>& follower()
 {
     static std::function<void()> one;
@@ -48,8 +50,10 @@ void watchStorage(const std::function<void(StorageTrouble)>& told)
 
 } // namespace halab::app
 
+/// Called from JavaScript when files written by another tab have arrived.
 extern "C" EMSCRIPTEN_KEEPALIVE void halab_files_arrived() { halab::app::storage_detail::follower()(); }
 
+/// Called from JavaScript when the browser storage fails. `kind` is the numeric value of the error enum.
 extern "C" EMSCRIPTEN_KEEPALIVE void halab_storage_troubled(int kind)
 {
     halab::app::storage_detail::watcher()(static_cast<halab::app::StorageTrouble>(kind));

@@ -2,7 +2,7 @@
 
 #include <emscripten/val.h>
 
-// web/page/address.js has the other end.
+// The JavaScript side of the per-tab storage is in web/page/address.js.
 
 namespace halab::app {
 

@@ -15,7 +15,7 @@ namespace halab::app {
 
 namespace charts_detail {
 
-/// A dot to be drawn small.
+/// Returns a filled circle, which is scaled down for use as a point marker.
 QImage dot(const QColor& color)
 {
     QImage image(16, 16, QImage::Format_ARGB32_Premultiplied);
@@ -28,7 +28,8 @@ QImage dot(const QColor& color)
     return image;
 }
 
-/// Series are kept for the next contents: to make them costs more than to fill them.
+/// Draws a chart with Qt Charts. Series objects are reused across updates, because creating them costs more than
+/// refilling them.
 class QtChart : public ChartDrawing {
 public:
     QtChart()
@@ -37,7 +38,7 @@ public:
         , m_up(new QCategoryAxis)
     {
         m_scene.addItem(m_chart);
-        m_chart->legend()->hide(); // it cuts long names; ours stand beside
+        m_chart->legend()->hide(); // Qt's legend truncates long names, so we draw our own
         m_chart->setBackgroundVisible(false);
         m_chart->setAnimationOptions(QChart::NoAnimation);
         m_chart->setMargins({left, top, right, bottom});
@@ -48,7 +49,7 @@ public:
             axis->setLabelsPosition(QCategoryAxis::AxisLabelsPositionOnValue);
             axis->setTruncateLabels(false);
             axis->setLineVisible(false);
-            axis->setRange(0, 1); // without one, a line that is attached would choose it
+            axis->setRange(0, 1); // otherwise the first attached series would set the range
         }
     }
 
@@ -57,7 +58,7 @@ public:
         m_chart->resize(size);
         m_scene.setSceneRect(m_chart->geometry());
         if (contents.areas.size() > m_areas.size() || (m_bars == nullptr && !contents.bars.isEmpty()))
-            removeAll(); // they lie below lines: those that were added first
+            removeAll(); // series stack in insertion order, and areas and bars must stay below lines
         setAxis(*m_across, contents.across, contents);
         setAxis(*m_up, contents.up, contents);
         for (qsizetype i = 0; i < std::max(contents.areas.size(), m_areas.size()); ++i)
@@ -96,7 +97,7 @@ private:
         axis.setRange(wanted.low, wanted.high);
         for (const auto& label : axis.categoriesLabels())
             axis.remove(label);
-        axis.setStartValue(wanted.low - (wanted.high - wanted.low) * 1e-6); // the first tick has to be beyond it
+        axis.setStartValue(wanted.low - (wanted.high - wanted.low) * 1e-6); // must be below the first tick
         for (const auto& tick : wanted.ticks)
             axis.append(tick.text, tick.at);
     }
@@ -148,7 +149,7 @@ private:
         line.replace(wanted.points);
     }
 
-    QGraphicsScene m_scene; ///< owns the chart, which owns the rest
+    QGraphicsScene m_scene; ///< owns the chart, which owns the axes and series
     QChart* m_chart;
     QCategoryAxis *m_across, *m_up;
     QList<QAreaSeries*> m_areas;

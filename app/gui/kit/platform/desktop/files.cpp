@@ -7,7 +7,8 @@ namespace halab::app {
 
 namespace files_detail {
 
-/// "PDF (*.pdf)" → "pdf"; empty for all files.
+/// Returns the first extension in a name filter: "PDF (*.pdf)" → "pdf". Returns an empty string for an all-files
+/// filter.
 QString endingOf(const QString& kind)
 {
     static const QRegularExpression first(QStringLiteral("\\(\\*\\.(\\w+)"));
@@ -31,6 +32,7 @@ void open(QWidget* parent, QFileDialog* dialog, const TakeFiles& chosen)
     dialog->open();
 }
 
+/// Adapts a single-path callback so that it can be called with a list of paths.
 TakeFiles first(const TakeFile& chosen)
 {
     return [chosen](const QStringList& paths) { chosen(paths.front()); };
@@ -71,7 +73,8 @@ void chooseNewFile(QWidget* parent, const FileQuestion& question, const TakeFile
 
 void takeDropped(QWidget* /*window*/, const TakeFiles& /*dropped*/) { }
 
-/// Here somebody makes it in the dialog, or takes an empty one: what is proposed is for a download.
+/// On the desktop, the user creates the folder in the dialog or picks an empty one. The suggested name is ignored
+/// because it only applies to browser downloads.
 void chooseNewFolder(QWidget* parent, const FileQuestion& question, const TakeFile& chosen)
 {
     chooseFolder(parent, {.title = question.title}, chosen);

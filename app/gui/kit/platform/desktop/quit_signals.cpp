@@ -12,7 +12,8 @@ namespace halab::app {
 
 namespace {
 
-int signalled = -1; ///< an event descriptor: a handler may do next to nothing but write
+/// An eventfd that wakes the event loop. write() is one of the few calls that are safe in a signal handler.
+int signalled = -1;
 
 void onQuitSignal(int)
 {
@@ -37,7 +38,7 @@ void quitOnSignals()
         quit.sa_handler = onQuitSignal;
         quit.sa_flags = static_cast<int>(SA_RESETHAND) | SA_RESTART;
         ::sigaction(number, nullptr, &before);
-        if (before.sa_handler != SIG_IGN) // nohup wants it to stay
+        if (before.sa_handler != SIG_IGN) // keep ignored signals ignored, as nohup requires
             ::sigaction(number, &quit, nullptr);
     }
 }

@@ -27,7 +27,7 @@ std::unique_ptr<QApplication> makeApplication()
     return application;
 }
 
-void askBeforeLeaving(const std::function<bool()>& /*hasWork*/) { } // the window asks when it is closed
+void askBeforeLeaving(const std::function<bool()>& /*hasWork*/) { } // the window asks in its close event instead
 
 void showAtFirst(QWidget& window) { window.show(); }
 

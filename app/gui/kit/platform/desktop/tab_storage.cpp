@@ -16,7 +16,8 @@ QHash<QString, QString>& texts()
 
 QString keptInTab(const QString& key) { return tab_storage_detail::texts().value(key); }
 
-/// A window is never loaded again, so it loses only what no tab would keep.
+/// Always stores the text, since a desktop window is never reloaded. Returns false only if the text exceeds the size
+/// limit of a browser tab.
 bool keepInTab(const QString& key, const QString& text)
 {
     tab_storage_detail::texts().insert(key, text);
