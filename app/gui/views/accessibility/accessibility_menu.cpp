@@ -18,10 +18,11 @@ struct Switch {
     const char* key;
     const char* text;
     const char* about;
+    /// Returns the field of the settings that this toggle controls.
     bool& (*value)(Theme::Accessibility&);
 };
 
-/// The keys are those of earlier releases.
+/// The settings keys must stay compatible with earlier releases.
 constexpr std::array<Switch, 3> switches{{
     {"ease/contrast", QT_TRANSLATE_NOOP("Accessibility", "&Strong contrast"),
         QT_TRANSLATE_NOOP("Accessibility", "Use black, white and a few strong colours"),

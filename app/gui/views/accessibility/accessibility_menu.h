@@ -1,5 +1,7 @@
 #pragma once
 
+// The Accessibility submenu of the View menu and its persistent settings.
+
 #include <functional>
 
 class QMenu;
@@ -8,10 +10,11 @@ namespace halab::app {
 
 class Announcer;
 
-/// Stronger contrast, less motion, larger buttons, and how much a screen reader is told. All of it is kept.
+/// Adds the submenu for strong contrast, reduced motion, larger buttons and screen reader verbosity. All choices are
+/// saved in QSettings.
 void addAccessibility(QMenu& view, Announcer& announcer);
 
-/// What was chosen in an earlier run; before the first window.
+/// Applies the settings saved in an earlier session. Call before creating the first window.
 void applyKeptAccessibility();
 
 } // namespace halab::app

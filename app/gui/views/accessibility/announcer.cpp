@@ -13,7 +13,7 @@ namespace {
 constexpr char tellingKey[] = "ease/telling";
 constexpr int breathMs = 250;
 
-/// Screen readers speak an alert without being taken to it.
+/// Exposes an Announcer with the alert role, which screen readers speak without moving the focus.
 QAccessibleInterface* makeAlert(const QString&, QObject* object)
 {
     auto* announcer = qobject_cast<Announcer*>(object);
@@ -32,7 +32,7 @@ Announcer::Announcer(QWidget* parent)
     setObjectName(QStringLiteral("announcer"));
     setFocusPolicy(Qt::NoFocus);
     setAttribute(Qt::WA_TransparentForMouseEvents);
-    setFixedSize(1, 1); // what is hidden is not spoken
+    setFixedSize(1, 1); // screen readers ignore hidden widgets
     m_breath.setSingleShot(true);
     m_breath.setInterval(breathMs);
     connect(&m_breath, &QTimer::timeout, this, &Announcer::speak);
@@ -92,7 +92,7 @@ void Announcer::speak()
         if (!sentence.isEmpty() && !QStringLiteral(".!?:…").contains(sentence.back()))
             sentence += u'.';
     const auto text = now.join(u' ');
-    setAccessibleName(text); // tells of the new name
+    setAccessibleName(text); // also emits a name change event
 #if QT_VERSION >= QT_VERSION_CHECK(6, 8, 0)
     QAccessibleAnnouncementEvent event(this, text);
     QAccessible::updateAccessibility(&event);

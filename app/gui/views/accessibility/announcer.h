@@ -7,25 +7,25 @@
 
 namespace halab::app {
 
-/// Says to a screen reader what happens, as it happens, and takes no focus for it. Nobody sees it.
+/// An invisible widget that announces lab events to a screen reader as they happen, without taking the focus.
 class Announcer : public QWidget {
     Q_OBJECT
 
 public:
-    /// More at once are counted, not said: nobody could listen to them.
+    /// Maximum number of sentences per announcement. Any further ones are only counted, as a listener could not follow
+    /// them.
     static constexpr int sentencesMax = 4;
 
     explicit Announcer(QWidget* parent);
 
     void showSnapshot(const lab::SnapshotPtr& snapshot);
     void add(const lab::EventBatch& events);
-    /// A message of the window's own.
+    /// Queues a message that comes from the window rather than from the lab.
     void say(const QString& sentence);
     void clear();
 
     Verbosity verbosity() const { return m_teller.verbosity(); }
-    void setVerbosity(Verbosity verbosity); ///< kept for the next time
-    /// What was said last.
+    void setVerbosity(Verbosity verbosity); ///< Also saves the choice in QSettings.
     QString last() const { return accessibleName(); }
 
 Q_SIGNALS:
@@ -37,8 +37,9 @@ private:
 
     Teller m_teller;
     QStringList m_waiting;
-    QStringList m_ofGuide; ///< those of them that are left out last
-    QTimer m_breath; ///< what happens together is said together
+    /// The pending sentences that come from the guide. They take priority if there are too many.
+    QStringList m_ofGuide;
+    QTimer m_breath; ///< Combines sentences that arrive close together into one announcement.
 };
 
 } // namespace halab::app

@@ -61,7 +61,8 @@ void GlossaryView::fill(const QString& letters)
     if (html.isEmpty())
         html = tr("The glossary does not contain “%1”.").arg(letters.toHtmlEscaped());
     setOwnPage(*m_page->document(), html);
-    m_page->moveCursor(QTextCursor::Start); // it is at the end of a new text, and the page follows it
+    // setting the text leaves the cursor at the end, and the view would scroll there
+    m_page->moveCursor(QTextCursor::Start);
 }
 
 void GlossaryView::searchFrom(QWidget& reader) { reader.installEventFilter(this); }
@@ -93,7 +94,8 @@ void showGlossary(QWidget* parent)
         auto* column = new QVBoxLayout(dialog);
         auto* glossary = new GlossaryView(dialog);
         auto* buttons = new QDialogButtonBox(QDialogButtonBox::Close, dialog);
-        buttons->button(QDialogButtonBox::Close)->setAutoDefault(false); // Enter belongs to the field
+        // Enter in the search field must not close the dialog
+        buttons->button(QDialogButtonBox::Close)->setAutoDefault(false);
         QObject::connect(buttons, &QDialogButtonBox::rejected, dialog, &QDialog::close);
         column->addWidget(glossary, 1);
         column->addWidget(buttons);

@@ -13,7 +13,7 @@ class GlossaryView : public QWidget {
 
 public:
     explicit GlossaryView(QWidget* parent = nullptr);
-    /// Whoever types letters in this widget, which takes none itself, searches the glossary.
+    /// Redirects letters and digits typed in `widget`, which must not accept text itself, to the search field.
     void searchFrom(QWidget& reader);
     QLineEdit* field() const { return m_field; }
 
@@ -27,7 +27,7 @@ private:
     QTextEdit* m_page = nullptr;
 };
 
-/// In a window of its own, which can stay open beside the lab.
+/// Opens the glossary in a non-modal window that can stay open beside the lab.
 void showGlossary(QWidget* parent);
 
 } // namespace halab::app

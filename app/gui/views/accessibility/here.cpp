@@ -147,10 +147,10 @@ void showHere(QWidget* parent, const Here& here, const std::function<void()>& ke
     });
     QObject::connect(buttons, &QDialogButtonBox::rejected, dialog, &QDialog::close);
     for (auto* button : buttons->buttons())
-        qobject_cast<QPushButton*>(button)->setAutoDefault(false); // Enter belongs to the search
+        qobject_cast<QPushButton*>(button)->setAutoDefault(false); // Enter in the search field must not press a button
     auto* glossary = new GlossaryView(dialog);
     glossary->searchFrom(*text);
-    constexpr int width = 66, height = 40, widthBeside = 60; // in the height of a letter
+    constexpr int width = 66, height = 40, widthBeside = 60; // as multiples of the font height
     const auto size = (QSize(width, height) * Theme::letter()).boundedTo(parent->size() * 0.9);
     auto* parts = new QBoxLayout(
         size.width() < widthBeside * Theme::letter() ? QBoxLayout::TopToBottom : QBoxLayout::LeftToRight);

@@ -1,7 +1,7 @@
 #pragma once
 
-// F1: what is here, what can be done, what happens now, what to try next. In words, for who cannot see the picture and
-// for who has lost the thread.
+// The F1 context help. It describes the current situation in text, for users who cannot see the topology view or who
+// have lost track.
 
 #include "exercise/snapshot.h"
 
@@ -12,14 +12,16 @@
 
 namespace halab::app {
 
+/// The texts of the four sections of the F1 dialog.
 struct Here {
     QString what, canDo, now, next;
 };
 
-/// Of a lab; `chosen` is the node that the inspector shows.
+/// Builds the context help for a lab. `selectedNode` is the node that the inspector shows.
 Here hereInLab(const lab::Snapshot& snapshot, const QString& chosen);
 
-/// Shows it as a text that can be read line by line; the lab goes on. `keys` opens the list of keys.
+/// Opens a dialog with `help` as plain text that can be read line by line. The lab keeps running. `showShortcuts` opens
+/// the list of keyboard shortcuts.
 void showHere(QWidget* parent, const Here& here, const std::function<void()>& keys);
 
 } // namespace halab::app

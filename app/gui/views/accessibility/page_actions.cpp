@@ -17,9 +17,10 @@ namespace halab::app {
 
 namespace page_actions_detail {
 
+/// The widget, menu entry or cell that an element ID refers to.
 struct Target {
     QAccessibleInterface* thing = nullptr;
-    QWidget* widget = nullptr; ///< that is the thing, or paints it
+    QWidget* widget = nullptr; ///< The widget that `accessible` represents, or the one that paints it.
     int row = -1, column = 0;
 
     QAction* entry() const { return cell().isValid() ? nullptr : widget->actions().value(row); }
@@ -48,7 +49,8 @@ void sendKey(QWidget& widget, int key, const QString& text = {})
     QCoreApplication::sendEvent(&widget, &press);
 }
 
-/// In place of what is selected. One letter comes as a key, since editors complete after keys.
+/// Replaces the selection with `text`. A single character is sent as a key event, because editors trigger completion on
+/// key presses.
 void typeInto(QWidget& field, const QString& text)
 {
     if (text.isEmpty())
@@ -75,14 +77,13 @@ void clickCell(QAbstractItemView& view, const QModelIndex& cell)
     }
 }
 
-/// As a click beside them does.
+/// Closes the popups above `widget`, as a click outside them would.
 void closeMenusOver(const QWidget& widget)
 {
     for (auto* popup = QApplication::activePopupWidget(); popup && popup != widget.window() && popup->close();)
         popup = QApplication::activePopupWidget();
 }
 
-/// The first of these that the thing offers.
 void act(const Target& target, const QStringList& wanted)
 {
     auto* actions = target.thing->actionInterface();
@@ -123,7 +124,7 @@ void pressElement(const QString& id)
     if (const auto target = targetOf(id))
         closeMenusOver(*target->widget);
     focusElement(id);
-    const auto target = targetOf(id); // either may have changed the window
+    const auto target = targetOf(id); // look it up again: closing menus or focusing may have changed the window
     if (!target)
         return;
     auto* entry = target->entry();
@@ -164,7 +165,7 @@ void writeInElement(const QString& id, const QString& text, int caret)
         return;
     const auto& old = now->text;
     const int shorter = int(std::min(old.size(), text.size()));
-    int head = 0, tail = 0; // so many letters stay at each end
+    int head = 0, tail = 0; // unchanged characters at each end
     while (tail < std::min(shorter, int(text.size()) - caret) && old.rbegin()[tail] == text.rbegin()[tail])
         ++tail;
     while (head < std::min({shorter - tail, now->anchor, now->caret}) && old[head] == text[head])

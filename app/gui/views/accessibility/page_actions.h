@@ -1,20 +1,22 @@
 #pragma once
 
-// What a screen reader does to an element of page_tree.h, by its id. The page may be a moment behind the window:
-// nothing happens to what is gone, hidden, disabled or behind a modal dialog.
+// Performs screen reader actions on the elements of page_tree.h, identified by ID. The web page may lag behind the
+// window, so actions are ignored if the element is gone, hidden, disabled or blocked by a modal dialog.
 
 #include <QString>
 
 namespace halab::app {
 
-/// As a click does.
+/// Activates the element as a click would.
 void pressElement(const QString& id);
 void openMenuOfElement(const QString& id);
-/// Keys go to it from now on, and it is scrolled into sight.
+/// Gives the element the keyboard focus and scrolls it into view.
 void focusElement(const QString& id);
 
+/// Selects the text between `anchor` and `caret` in a text field.
 void selectInElement(const QString& id, int anchor, int caret);
-/// Types what differs, so that the field checks, completes and undoes it as usual. `caret` is behind what is new.
+/// Changes a field's content to `text` by typing only the difference, so that validation, completion and undo work
+/// normally. `caret` is the position after the inserted text.
 void writeInElement(const QString& id, const QString& text, int caret);
 
 } // namespace halab::app

@@ -10,9 +10,10 @@ namespace halab::app {
 
 namespace page_news_detail {
 
-PageNews* listener = nullptr; ///< Qt takes a plain function
+PageNews* listener = nullptr; ///< Global because Qt's update handler must be a plain function.
 
-/// Places are counted from the parent's corner, so that scrolling moves few elements.
+/// Serializes `elements`. Positions are relative to the parent's top left corner, so that scrolling changes few
+/// elements.
 QJsonArray toJson(const std::vector<PageElement>& elements, const QPoint& corner)
 {
     QJsonArray all;

@@ -8,17 +8,19 @@
 
 namespace halab::app {
 
-/// What web/page/reader.js asks for a few times a second. While one lives, it alone gets Qt's news for screen readers:
-/// Qt's own bridge to a browser (6.8) would write names into the page as markup.
+/// Collects the accessibility updates that web/page/reader.js polls a few times per second. While an instance exists,
+/// it is the only receiver of Qt's accessibility events, because Qt's own browser bridge (6.8) would insert names into
+/// the page as markup.
 class PageNews : public QObject {
 public:
-    static constexpr int sentencesMax = 8; ///< that wait for the page; older ones are dropped
+    static constexpr int sentencesMax = 8; ///< The oldest ones are dropped beyond this limit.
 
     PageNews();
     ~PageNews() override;
 
-    /// What is new since the last time: "said" with announcements, and "windows" with "focus" and "language". The
-    /// windows are read only if something was painted or told since, or after a key or an action (`isUrgent`).
+    /// Returns the changes since the last call: announcements under "said", and the tree under "windows" with "focus"
+    /// and "language". The windows are read again only after a paint, move or accessibility event, or if `forceRefresh`
+    /// is set (after a key press or an action).
     QJsonObject take(bool isUrgent);
 
 protected:

@@ -12,7 +12,8 @@ using Elements = std::vector<PageElement>;
 
 bool isText(const PageElement& element) { return element.role == "paragraph" || element.role == "heading"; }
 
-/// Of members of one family, and what stands between them. The text before choices is their question.
+/// Wraps `members` (elements with the same group key, and any between them) in a group. A group of choices is named
+/// after the preceding text, which is their question.
 PageElement groupOf(Elements members, const Elements& before)
 {
     static const QMap<QString, QString> roles{{"radio", "radiogroup"}, {"checkbox", "group"}, {"tab", "tablist"}};
@@ -31,7 +32,8 @@ PageElement groupOf(Elements members, const Elements& before)
     return group;
 }
 
-/// A name that contains the first text inside sums up such texts: it is read in their place.
+/// Removes text that both `group` and its children would announce. A group name that contains the first child text is
+/// treated as a summary, and replaces the texts it contains.
 void sayOnce(PageElement& group, Elements& inside, bool takesKeys)
 {
     const auto description = group.aria.value("description");
@@ -48,7 +50,8 @@ void sayOnce(PageElement& group, Elements& inside, bool takesKeys)
     group.name.clear();
 }
 
-/// A picture that is walked with keys says in its description where one is.
+/// Returns the ARIA role of a custom-painted widget. One that is navigated by keyboard reports the current position in
+/// its description.
 QString roleOfPainted(const PageElement& element, bool takesKeys)
 {
     if (takesKeys)
@@ -95,7 +98,7 @@ bool placeElement(PageElement element, std::vector<PageElement> inside, bool tak
         element.children = std::exchange(inside, {});
     if (isKept)
         out.push_back(std::move(element));
-    std::ranges::move(inside, std::back_inserter(out)); // a control holds no others: they follow it
+    std::ranges::move(inside, std::back_inserter(out)); // a control cannot have children, so they become its siblings
     return isKept;
 }
 

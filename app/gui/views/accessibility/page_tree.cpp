@@ -29,7 +29,7 @@ using Elements = std::vector<PageElement>;
 
 QString truth(bool isTrue) { return isTrue ? "true" : "false"; }
 
-/// Without the signs that only steer the breaking of lines.
+/// Trims `text` and removes or replaces the characters that only control line breaking.
 QString heard(QString text)
 {
     return text.remove(u'\ufeff')
@@ -59,7 +59,8 @@ void addInOrder(const QLayout& layout, QWidgetList& widgets)
     }
 }
 
-/// Qt's own order is that of making. Here: as in the layout, then what is in none, from the top left.
+/// Returns the visible children in layout order, followed by those outside any layout, from the top left. Qt itself
+/// orders children by creation.
 QWidgetList shownChildren(const QWidget& parent)
 {
     QWidgetList laid;
@@ -77,13 +78,14 @@ QWidgetList shownChildren(const QWidget& parent)
     return children;
 }
 
-/// What looks like a heading is one.
+/// Returns true if `label` looks like a heading: bold and larger than normal text.
 bool isHeading(const QWidget& label)
 {
     const auto& font = label.font();
     return font.weight() >= QFont::DemiBold && font.pointSizeF() > Theme::font().pointSizeF();
 }
 
+/// Sets the role, group and checked state of a button's `element`.
 void describeButton(const QAbstractButton& button, QAccessible::Role role, PageElement& element)
 {
     const auto* group = button.group();
@@ -102,7 +104,7 @@ void describeButton(const QAbstractButton& button, QAccessible::Role role, PageE
         element.aria[state] = truth(button.isChecked());
 }
 
-/// Empty for what only holds other things.
+/// Returns the ARIA role, or an empty string for a plain container.
 QString roleOf(QAccessibleInterface& thing)
 {
     const auto* widget = qobject_cast<QWidget*>(thing.object());
@@ -132,6 +134,7 @@ QString roleOf(QAccessibleInterface& thing)
     }
 }
 
+/// Copies the current value of a field, combo box, label or slider into `element`.
 void describeValue(QAccessibleInterface& thing, PageElement& element)
 {
     element.field = fieldTextOf(thing);
@@ -143,7 +146,7 @@ void describeValue(QAccessibleInterface& thing, PageElement& element)
             {element.id + "+value", "none", heard(thing.text(QAccessible::Value)), element.place});
     } else if (const auto* label = qobject_cast<QLabel*>(thing.object())) {
         const bool isNamed = !label->accessibleName().isEmpty() && label->textFormat() == Qt::PlainText;
-        if (isNamed && !element.name.contains(heard(label->text()))) // a clock
+        if (isNamed && !element.name.contains(heard(label->text()))) // for example, a clock
             element.name += QStringLiteral(": ") + heard(label->text());
     } else if (const auto* value = thing.valueInterface()) {
         element.aria["valuenow"] = value->currentValue().toString();
@@ -210,7 +213,7 @@ PageElement describe(const QAbstractItemView& view, const QModelIndex& index, co
     return cell;
 }
 
-/// The rows that are seen, and as many of their neighbours as there is room for.
+/// Returns the half-open range of rows to expose: the visible rows and their neighbours, up to PageTree::rowsMax.
 std::pair<int, int> rowsOf(const QAbstractItemView& view)
 {
     const int count = view.model()->rowCount(), seen = view.indexAt({view.viewport()->width() / 2, 1}).row();
@@ -259,7 +262,8 @@ private:
             m_tree.focus = id;
     }
 
-    /// What a widget paints itself. Qt's own items of menus and tables are not asked: it keeps them after they changed.
+    /// Adds the rows, entries or items that a widget paints itself. Qt's accessible items for menus and tables are not
+    /// used, because Qt keeps them cached after they change.
     void addOwnParts(QWidget& widget, QAccessibleInterface& thing, PageElement& element, Elements& inside)
     {
         if (const auto* table = qobject_cast<QTableView*>(&widget); table && table->model())
@@ -319,7 +323,7 @@ private:
         const auto& model = *table.model();
         element.role = "grid";
         element.aria["rowcount"] = QString::number(model.rowCount() + 1);
-        const auto addRow = [&](int row) { // -1: the head
+        const auto addRow = [&](int row) { // -1 is the header row
             PageElement line{
                 element.id + "+row" + QString::number(row), "row", {}, {}, {{"rowindex", QString::number(row + 2)}}};
             for (int column = 0; column < std::min(model.columnCount(), PageTree::columnsMax); ++column) {

@@ -1,7 +1,7 @@
 #pragma once
 
-// The open windows as the elements of a web page, in the words of WAI-ARIA 1.2. A browser shows the windows as
-// pictures, which say nothing to a screen reader: web/page/reader.js lays these elements over them.
+// Describes the open windows as a tree of WAI-ARIA 1.2 elements. A browser renders the windows as bitmaps, which a
+// screen reader cannot read, so web/page/reader.js overlays them with these elements.
 
 #include <QMap>
 #include <QRect>
@@ -15,7 +15,7 @@ class QWidget;
 
 namespace halab::app {
 
-/// What stands in a field for text. Positions count UTF-16 units, as in a browser.
+/// The content and selection of a text field. Positions are in UTF-16 code units, as in a browser.
 struct FieldText {
     QString text;
     int anchor = 0, caret = 0;
@@ -24,40 +24,43 @@ struct FieldText {
     bool operator==(const FieldText&) const = default;
 };
 
+/// One ARIA element, which represents a widget or a part of one.
 struct PageElement {
-    /// The same as long as the thing lives: its QAccessible::Id, with ":ROW" in a menu and ":ROW:COLUMN" in a table.
+    /// Stable for the object's lifetime: its QAccessible::Id, followed by ":ROW" in a menu or ":ROW:COLUMN" in a table.
     QString id;
     QString role;
     QString name = {};
-    QRect place = {}; ///< on the screen
-    QMap<QString, QString> aria = {}; ///< without "aria-": {"checked", "true"}
+    QRect place = {}; ///< In screen coordinates.
+    QMap<QString, QString> aria = {}; ///< ARIA attributes without the "aria-" prefix, such as {"checked", "true"}.
     std::optional<FieldText> field = {};
     std::vector<PageElement> children = {};
-    const void* family =
-        nullptr; ///< the same for the choices of one question, the tabs of a strip, the items of a list
+    /// Shared by the choices of one question, the tabs of one strip or the items of one list.
+    const void* family = nullptr;
 
     bool operator==(const PageElement&) const = default;
 };
 
+/// The ARIA elements of all visible windows.
 struct PageTree {
     static constexpr int elementsMax = 3000;
-    static constexpr int itemsMax = 200; ///< of one list or menu
-    static constexpr int rowsMax = 40, columnsMax = 24; ///< of a table, from the first row that is seen
-    static constexpr int lettersMax = 200'000; ///< of a field; a longer text is cut, and can only be read
+    static constexpr int itemsMax = 200; ///< Limit per list or menu.
+    static constexpr int rowsMax = 40, columnsMax = 24; ///< Limits per table, counted from the first visible row.
+    /// Limit per text field. Longer text is truncated and exposed as read-only.
+    static constexpr int lettersMax = 200'000;
 
     std::vector<PageElement> windows;
-    QString focus; ///< the id of what keys go to
+    QString focus; ///< ID of the element that has the keyboard focus.
 
     bool operator==(const PageTree&) const = default;
 };
 
-/// What is shown now, in the order in which it is read. Nothing behind a modal dialog is in it.
+/// Returns the visible elements in reading order, without the windows that a modal dialog blocks.
 PageTree readPageTree();
 
-/// No modal dialog keeps people from this window.
+/// Returns true if no modal dialog blocks `window`.
 bool isInFront(const QWidget& window);
 
-/// Nothing for what is no field.
+/// Returns the content and selection of `accessible`, or std::nullopt if it is not a text field.
 std::optional<FieldText> fieldTextOf(QAccessibleInterface& thing);
 
 } // namespace halab::app

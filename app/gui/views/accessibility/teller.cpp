@@ -18,7 +18,7 @@ struct TellerText {
     Q_DECLARE_TR_FUNCTIONS(Teller)
 };
 
-/// A text that is new, and not empty.
+/// Stores `current` in `previous`. Returns true if the text changed and is not empty.
 bool isNews(std::string& told, const std::string& now)
 {
     if (told == now)
@@ -39,7 +39,7 @@ void Teller::tellStep(const lab::GuideView& guide, QStringList& out)
         if (isNews(m_checks[step.id + '/' + check.id], said))
             out << (check.verdict == lab::Verdict::Pass ? TellerText::tr("Yes: %1") : TellerText::tr("Not yet: %1"))
                        .arg(shownLine(said));
-        for (const auto& question : check.questions) // why an answer is wrong
+        for (const auto& question : check.questions) // feedback on wrong answers
             if (isNews(m_checks[step.id + '/' + check.id + '/' + question.id], question.told) && question.told != said)
                 out << shownLine(question.told);
     }
@@ -58,7 +58,7 @@ QStringList Teller::newsOf(const lab::Snapshot& snapshot)
         out << shownLine(snapshot.error);
     if (isNews(m_waiting, guide.waitingFor))
         out << TellerText::tr("Waiting until: %1").arg(shownLine(guide.waitingFor));
-    // A step that is done has said its last word in the same snapshot in which the next one begins.
+    // The final check results of a completed step arrive in the same snapshot that starts the next step.
     for (const auto& step : guide.steps) {
         if (step.id != m_step || step.state == lab::StepState::Current)
             continue;
@@ -83,7 +83,7 @@ QStringList Teller::newsOf(const std::vector<Event>& events) const
         return out;
     for (const auto& event : events) {
         if (const auto mark = runMarkOf(event)) {
-            if (mark->kind != RunMark::Kind::Step) // the guide tells of it
+            if (mark->kind != RunMark::Kind::Step) // steps are announced from the guide
                 out << mark->text;
         } else if (m_verbosity == Verbosity::Everything && event.kind != kind::scrapeOk &&
             event.kind != kind::scrapeFailed && MessageAnimator::glyphOf(event)) {

@@ -1,7 +1,7 @@
 #pragma once
 
-// What happens, in the sentences that a screen reader says: what the picture shows to those who see it. How much of it
-// is a choice of whoever listens.
+// Turns lab snapshots and events into sentences for a screen reader, as the spoken equivalent of the topology view.
+// Used by Announcer.
 
 #include "exercise/snapshot.h"
 
@@ -13,10 +13,11 @@
 
 namespace halab::app {
 
+/// How much is announced to a screen reader. The user chooses the level.
 enum class Verbosity {
-    Steps, ///< the guide: steps, checks, what is in the way
-    MainEvents, ///< also what the time line marks, and what the exercise says about it
-    Everything, ///< also each message that travels, but for scrapes and probes
+    Steps, ///< Only the guide: steps, checks and what is blocking progress.
+    MainEvents, ///< Also the events marked on the timeline, and the exercise's narration.
+    Everything, ///< Also every network message except scrapes and probes.
 };
 
 class Teller {
@@ -24,7 +25,7 @@ public:
     void setVerbosity(Verbosity verbosity) { m_verbosity = verbosity; }
     Verbosity verbosity() const { return m_verbosity; }
 
-    /// What is new in these; the first snapshot of a lab says where one is.
+    /// Returns the sentences that announce what has changed. The first snapshot of a lab announces the current step.
     QStringList newsOf(const lab::Snapshot& snapshot);
     QStringList newsOf(const std::vector<Event>& events) const;
     void clear() { *this = Teller(m_verbosity); }
@@ -38,10 +39,10 @@ private:
     void tellStep(const lab::GuideView& guide, QStringList& out);
 
     Verbosity m_verbosity;
-    std::string m_step; ///< the one that was told last
+    std::string m_step;
     std::string m_waiting, m_error;
     std::uint64_t m_narrationNumber = 0;
-    std::map<std::string, std::string> m_checks; ///< by id: what it said last
+    std::map<std::string, std::string> m_checks; ///< The last announced text of each check and question, by ID.
     bool m_isFinished = false;
 };
 

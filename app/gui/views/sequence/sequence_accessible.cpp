@@ -7,7 +7,7 @@ namespace halab::app {
 
 namespace {
 
-/// One thing in the lanes.
+/// The accessible interface of one item in the sequence diagram.
 class LaneEntry : public AccessibleItem<SequenceView> {
 public:
     using AccessibleItem::AccessibleItem;

@@ -1,10 +1,12 @@
 #pragma once
 
+// Screen reader support for SequenceView.
+
 #include <QAccessible>
 
 namespace halab::app {
 
-/// Has screen readers see the lanes as a list, an entry a thing. Once is enough, more do no harm.
+/// Exposes SequenceView to screen readers as a list with one entry per item. Safe to call more than once.
 void installSequenceAccessible();
 
 } // namespace halab::app

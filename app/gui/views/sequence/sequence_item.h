@@ -10,33 +10,36 @@
 
 namespace halab::app {
 
-/// One thing in the lanes: a message between two nodes, a wait, a decision …
+/// One element of the sequence diagram, such as a message between two nodes, a wait or a notification decision.
 struct SequenceItem {
     enum class Kind {
-        Absence, ///< of a node that is stopped, killed or paused
-        Cut, ///< of the link between two nodes
+        Absence, ///< A period in which a node is stopped, killed, paused or not responding.
+        Cut, ///< A period in which the link between two nodes is cut.
+        /// A pending alert, a group wait or a peer wait.
         Wait,
+        /// An Alertmanager's decision whether to send a notification.
         Decision,
         Message,
-        Point, ///< anything else, at its moment
+        Point, ///< Any other event, drawn as a single point in time.
     };
 
     Kind kind = Kind::Point;
-    EventId event = 0; ///< with which it begins
-    EventId last = 0; ///< with which it ends; 0: not yet, or it has no end
-    Time from = zeroTime, to = zeroTime; ///< `to` is zeroTime while it goes on
-    std::string node, peer; ///< whose lane it is in; where a message or a link goes
+    EventId event = 0; ///< The event that starts the item.
+    EventId last = 0; ///< 0 if the item is still in progress or has no end event.
+    Time from = zeroTime, to = zeroTime; ///< `to` is zeroTime while the item is in progress.
+    std::string node, peer; ///< The node whose lane holds the item, and the other end of a message or link.
     RunMark::Picture picture;
-    QString meaning; ///< the name of its colour
+    QString meaning; ///< Name of a semantic theme colour, such as "alert".
     QString text; ///< may be empty
-    QString brief; ///< of a wait: the same in one word
-    bool isLost = false; ///< a message that never arrived, or was refused
-    bool isStrong = false; ///< the wait for a position, a decision to send
-    bool isConcluded = false; ///< nobody saw it: of a running cluster that is watched
-    bool isShown = true; ///< by the filter
-    std::string topic; ///< of a notification: its group and status
-    Time previous = zeroTime; ///< when the last one of the same topic came to the same receiver
-    std::int64_t bytes = 0; ///< of a message; 0: unknown
+    QString brief; ///< One-word form of a wait's `text`.
+    bool isLost = false; ///< The message never arrived or was rejected.
+    bool isStrong = false; ///< Set for a peer wait and for a decision to send.
+    bool isConcluded = false; ///< Deduced from the state of a watched live cluster rather than observed.
+    bool isShown = true;
+    std::string topic; ///< A notification's group and status, a gossip message's type, or a pending alert's name.
+    /// When the receiver got the previous notification with this topic; zeroTime if there was none.
+    Time previous = zeroTime;
+    std::int64_t bytes = 0; ///< Message size; 0 if unknown.
 };
 
 } // namespace halab::app

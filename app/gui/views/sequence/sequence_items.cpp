@@ -16,7 +16,7 @@ namespace {
 
 using Kind = SequenceItem::Kind;
 
-/// A chain of causes is followed this far.
+/// Maximum depth to which a chain of causes is followed.
 constexpr int ancestorsMax = 64;
 
 struct LaneText {
@@ -31,7 +31,7 @@ std::string linkKey(const Event& event)
     return "link\n" + a + '\n' + b;
 }
 
-/// "stopped by you": as the story of a step says it.
+/// Returns a short description such as "stopped by you", worded as in the step story.
 QString inBrief(const Event& event) { return QString::fromStdString(lab::eventInBrief(event)); }
 
 bool isProbe(const std::string& message)
@@ -39,7 +39,8 @@ bool isProbe(const std::string& message)
     return message == "ping" || message == "ack" || message == "nack" || message == "indirect_ping";
 }
 
-/// After its wait an Alertmanager sends because nobody else has.
+/// Returns the label of a decision. If an Alertmanager sends after its peer wait, the label explains that it found no
+/// log entry from a peer.
 QString decisionText(const Event& event)
 {
     const bool isAfterWait = event.fieldInteger("position") > 0 && event.reason == reason::firstNotification;
@@ -82,7 +83,7 @@ const std::map<std::string_view, SequenceItems::Handler>& SequenceItems::handler
         {kind::nodeStarted, &S::endAbsence},
         {kind::nodeResumed, &S::endAbsence},
         {kind::linkChanged, &S::addLink},
-        // These say again what an arrow or a decision shows.
+        // These events duplicate what an arrow or a decision already shows.
         {kind::alertPostOk, &S::ignore},
         {kind::alertMerged, &S::ignore},
         {kind::notificationRequest, &S::ignore},
@@ -181,7 +182,8 @@ void SequenceItems::arrive(SequenceItem* message, const Event& event)
     m_places[event.id] = m_places[message->event];
 }
 
-/// Whether the filter would take the event if it were of another kind: what a message is about counts, not how it goes.
+/// Returns true if the filter would accept `event` if it were of `kind`. This lets messages be filtered by their
+/// subject rather than their transport.
 bool SequenceItems::acceptsAs(const Event& event, const char* kind) const
 {
     auto other = event;
@@ -193,7 +195,7 @@ void SequenceItems::addScrape(const Event& event)
 {
     const bool failed = event.kind == kind::scrapeFailed;
     if (!m_accepts(event) && !(failed && acceptsAs(event, kind::targetDown)))
-        return; // nothing comes back to it, and in a large cluster scrapes would push out all else
+        return; // no later event refers to it, and in a large cluster scrapes would evict all other items
     auto& item = append(event, Kind::Message);
     item.isShown = true;
     item.peer = event.fieldText("to");
@@ -215,7 +217,7 @@ void SequenceItems::addPost(const Event& event)
     item.text = shownLine(event.fieldText("alertname"));
 }
 
-/// By a balancer: the same message goes on.
+/// Handles a request forwarded by a load balancer: ends the incoming message and starts an identical outgoing one.
 void SequenceItems::addForward(const Event& event)
 {
     auto* came = message(event.cause);
@@ -238,7 +240,7 @@ void SequenceItems::addGossip(const Event& event)
     const auto about = event.fieldText("message");
     const bool isEntry = about == "nflog", isSilence = about == "silence";
     if (isProbe(about) && !m_accepts(event))
-        return; // nine of ten events: not worth their room
+        return; // probes are nine in ten events and not worth storing
     auto& item = append(event, Kind::Message);
     item.peer = event.fieldText("to");
     item.bytes = event.fieldInteger("bytes");
@@ -252,7 +254,7 @@ void SequenceItems::addGossip(const Event& event)
 void SequenceItems::addGossipArrival(const Event& event)
 {
     auto* sent = message(event.cause);
-    if (!sent) // over a stream the cause does not travel along
+    if (!sent) // stream connections don't carry the ID of the cause
         for (auto place = m_unheard.rbegin(); place != m_unheard.rend() && !sent; ++place) {
             auto* item = at(*place);
             if (item && item->node == event.fieldText("from") && item->peer == event.node &&
@@ -265,7 +267,8 @@ void SequenceItems::addGossipArrival(const Event& event)
     m_unheard.erase(m_places[sent->event]);
 }
 
-/// Gossip repeats itself; the one message that brought something is the one to be seen.
+/// Reveals the gossip message that caused a merge. Of all retransmissions, only the one that brought new state is worth
+/// showing.
 void SequenceItems::addMerge(const Event& event)
 {
     auto* came = message(event.cause);
@@ -403,7 +406,7 @@ void SequenceItems::endAbsence(const Event& event)
 
 void SequenceItems::addLink(const Event& event)
 {
-    // A cut and its end are told once for each direction.
+    // A cut and its repair are each reported once per direction.
     const auto way = event.fieldText("from") + '\n' + event.fieldText("to");
     const bool wasCut = opened(linkKey(event)) != nullptr;
     if (!event.fieldBool("cut")) {

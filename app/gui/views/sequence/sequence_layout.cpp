@@ -40,11 +40,12 @@ std::vector<std::string> inOrder(const std::vector<lab::NodeView>& nodes)
     return names;
 }
 
-/// Messages of a kind on one way that lie within a few pixels.
+/// Merges bursts of messages that have the same kind, sender and receiver and lie within a few pixels.
 void joinCrowds(std::vector<PlacedItem>& placed)
 {
     std::vector<PlacedItem> joined;
-    std::map<std::string, std::vector<std::size_t>> open; ///< by way and kind: the last ones that lie close together
+    /// Indexes of the latest burst, by sender, receiver and kind.
+    std::map<std::string, std::vector<std::size_t>> open;
     for (auto& one : placed) {
         const auto& item = *one.item;
         if (item.kind != Kind::Message) {
@@ -66,14 +67,15 @@ void joinCrowds(std::vector<PlacedItem>& placed)
         }
         joined[close.front()].count = crowdMin + 1;
         for (std::size_t i = 1; i < close.size(); ++i)
-            joined[close[i]].item = nullptr; // goes below
+            joined[close[i]].item = nullptr; // erased below
         close.resize(1);
     }
     std::erase_if(joined, [](const PlacedItem& one) { return !one.item; });
     placed = std::move(joined);
 }
 
-/// Who is killed while it has just gone on is killed: of two states on one spot the last is seen.
+/// Removes point items that a following downtime icon would cover. A node that is killed right after resuming is shown
+/// only as killed.
 void dropCovered(std::vector<PlacedItem>& placed, const SequenceSizes& sizes)
 {
     std::vector<std::pair<int, qreal>> absences;
@@ -88,7 +90,8 @@ void dropCovered(std::vector<PlacedItem>& placed, const SequenceSizes& sizes)
     });
 }
 
-/// Where messages end in each lane. A message is drawn slower than it was; what came after it stands behind its end.
+/// Tracks where arrows end in each lane. An arrow may be drawn longer than the message took, so later items must be
+/// shifted past its tip.
 class Arrivals {
 public:
     Arrivals(const TimeScale& scale, std::size_t lanes)
@@ -99,6 +102,7 @@ public:
 
     void add(int lane, Time at, qreal x) { m_lanes[std::size_t(lane)].emplace_back(at, x); }
 
+    /// Returns the x coordinate for time `at`, shifted past the arrows that have arrived in `lane` by then.
     qreal after(int lane, Time at) const
     {
         const auto& all = m_lanes[std::size_t(lane)];
@@ -115,7 +119,7 @@ private:
     std::vector<std::vector<std::pair<Time, qreal>>> m_lanes;
 };
 
-/// The middle between a lane and the one above it.
+/// Returns the y coordinate halfway between `lane` and the lane above it.
 qreal gapAbove(const std::vector<Lane>& lanes, int lane)
 {
     return (lanes[std::size_t(lane) - 1].y + lanes[std::size_t(lane)].y) / 2;
@@ -127,7 +131,8 @@ void placeMessage(PlacedItem& one, const std::vector<Lane>& lanes, const Sequenc
     const int way = std::abs(one.peer - one.lane);
     one.line = QLineF(
         from, lanes[std::size_t(one.lane)].y, std::max(to, from + slantMin * way), lanes[std::size_t(one.peer)].y);
-    // Its picture lies between two lanes, where no text is: before the last one, or where the link is cut.
+    // Put the icon between two lanes, where there is no text: just before the destination lane, or where the link is
+    // cut.
     const bool isCut = item.isLost && item.meaning != u"scrape";
     const qreal y = gapAbove(lanes, isCut || one.peer > one.lane ? std::max(one.lane, one.peer) : one.peer + 1);
     QPointF at = one.line.pointAt((y - one.line.y1()) / (one.line.y2() - one.line.y1()));
@@ -209,7 +214,7 @@ std::vector<PlacedItem> layoutSequence(const std::deque<SequenceItem>& items, co
                 arrivals.add(peer, item.to, one.line.x2());
         } else if (item.kind == Kind::Wait) {
             if (end - scale.xOf(item.from) < 1)
-                continue; // it did not wait
+                continue; // too short to draw
             one.box = QRectF(x, y - sizes.bar / 2, std::max(2.0, end - x), sizes.bar);
             const auto seen = one.box.intersected(QRectF(scale.left, 0, scale.right - scale.left, 1e6));
             const auto texts = waitTexts(item, now);

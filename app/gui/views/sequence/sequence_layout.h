@@ -1,6 +1,6 @@
 #pragma once
 
-// Where the things of the lanes stand in a picture: pure geometry, by which it is painted, clicked and read.
+// Computes the geometry of the sequence diagram, which is used for painting, hit testing and accessibility.
 
 #include "exercise/cluster_view.h"
 #include "gui/views/sequence/sequence_item.h"
@@ -16,51 +16,54 @@
 
 namespace halab::app {
 
-/// A node's row; several that are quiet share one.
+/// The row of one node, or a collapsed row shared by all nodes without visible items.
 struct Lane {
     std::vector<std::string> nodes;
-    qreal y = 0; ///< of its middle
+    qreal y = 0; ///< Vertical centre.
 
     bool isQuiet() const { return nodes.size() != 1; }
 };
 
+/// A SequenceItem with its position and label in the diagram.
 struct PlacedItem {
     const SequenceItem* item = nullptr;
-    QLineF line = {}; ///< of a message: from lane to lane
-    QRectF box = {}; ///< what is clicked and hovered
-    QString text = {}; ///< as much as there is room for
-    qreal textX = 0; ///< of a text beside its picture
+    QLineF line = {}; ///< A message's arrow from lane to lane, or the extent of a downtime or link cut.
+    QRectF box = {}; ///< Hit area for clicking and hovering.
+    QString text = {}; ///< The label, shortened or empty if space is short.
+    qreal textX = 0; ///< Left edge of a label drawn beside the icon.
     int lane = 0;
-    int peer = -1; ///< where a message or a link goes
-    int count = 1; ///< so many of a kind in one
-    QLineF distance = {}; ///< of a notification: from the one before it
-    QString distanceText = {}; ///< "3.0 s apart", where there is room for it
+    int peer = -1; ///< Lane at the other end of a message or link; -1 if there is none.
+    int count = 1; ///< Number of similar messages merged into this one.
+    QLineF distance = {}; ///< Dimension line from the previous notification to this one.
+    QString distanceText = {}; ///< Label of intervalLine, such as "3.0 s apart"; empty if it doesn't fit.
     QRectF distanceBox = {};
 };
 
+/// Pixel sizes and font of the sequence diagram.
 struct SequenceSizes {
     qreal lane = 38, bar = 20, glyph = 13, decision = 21;
     QFont font;
-    bool isNarrow = false; ///< decisions are a tick or a cross
+    bool isNarrow = false; ///< If true, decisions are drawn as a tick or a cross without text.
 
     static SequenceSizes ofTheme(bool isNarrow);
-    /// Lanes stand closer where there is no room for all of them.
+    /// Reduces laneHeight, down to a minimum, so that `lanes` fit into `availableHeight`, and repositions them.
     void squeeze(std::vector<Lane>& lanes, qreal room);
 };
 
-/// From left to right as in the picture, then from top to bottom. Nodes without a thing in view are folded into the
-/// last one, where there are at least two of them.
+/// Returns the lanes in the order of the topology view: left to right, then top to bottom. If two or more nodes have no
+/// visible item, they are collapsed into the last lane.
 std::vector<Lane> layoutLanes(const std::vector<lab::NodeView>& nodes, const std::deque<SequenceItem>& items,
     const TimeScale& scale, const SequenceSizes& sizes);
 
-/// A message is drawn slanting, and what it brings begins where it ends. `now` ends what still goes on.
+/// Positions the visible items. Messages are slanted, and their effects start where the arrow ends. Items still in
+/// progress extend to `now`.
 std::vector<PlacedItem> layoutSequence(const std::deque<SequenceItem>& items, const std::vector<Lane>& lanes,
     const TimeScale& scale, const SequenceSizes& sizes, Time now);
 
-/// More than five messages of a kind within this width become one with a number.
+/// More than burstThreshold similar messages within burstWidth pixels are merged into one arrow with a count.
 inline constexpr qreal crowdWidth = 8;
 inline constexpr int crowdMin = 5;
-/// A message that takes no time would not be seen: it slants by this a lane at least.
+/// Minimum horizontal extent of an arrow, in pixels per lane crossed, so that an instantaneous message stays visible.
 inline constexpr qreal slantMin = 11;
 
 } // namespace halab::app

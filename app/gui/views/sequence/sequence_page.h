@@ -12,8 +12,8 @@ class EventsPanel;
 class Playhead;
 class SequenceView;
 
-/// The lanes with what belongs beside their title: which events, and how wide. The choice of events is that of the
-/// table.
+/// Hosts the sequence diagram and the controls beside its title: filter presets and zoom. The filter is shared with the
+/// events table.
 class SequencePage : public QWidget {
     Q_OBJECT
 

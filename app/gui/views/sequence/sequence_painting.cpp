@@ -1,4 +1,4 @@
-// How the lanes are drawn.
+// The painting code of SequenceView.
 
 #include "gui/kit/theme/kind_looks.h"
 #include "gui/kit/theme/shapes.h"
@@ -20,8 +20,8 @@ namespace {
 
 using Kind = SequenceItem::Kind;
 
-constexpr qreal faded = 0.25; ///< what has nothing to do with the thing under the mouse
-constexpr qreal later = 0.5; ///< what came after the playhead
+constexpr qreal faded = 0.25; ///< For items not causally related to the hovered one.
+constexpr qreal later = 0.5; ///< For items after the playhead.
 
 } // namespace
 
@@ -54,7 +54,7 @@ void SequenceView::paintEvent(QPaintEvent*)
     painter.save();
     painter.setClipRect(QRectF(
         m_scale.left, -m_sizes.lane, m_scale.right - m_scale.left + 12, qreal(m_lanes.size() + 2) * m_sizes.lane));
-    for (const auto& one : m_placed) { // arrows come out from under what they belong to
+    for (const auto& one : m_placed) { // paint the arrows first, underneath the items
         if (one.item->kind != Kind::Message)
             continue;
         painter.setOpacity(strengthOf(one));
@@ -90,7 +90,7 @@ void SequenceView::paintRuler(QPainter& painter) const
         painter.setPen(QPen(hair, 1));
         painter.drawLine(QPointF(x, rulerHeight()), QPointF(x, viewport()->height()));
         painter.setPen(colors.muted);
-        const qreal wide = metrics.horizontalAdvance(text) + 2; // the last one ends with the view
+        const qreal wide = metrics.horizontalAdvance(text) + 2; // used to keep the last label inside the view
         const qreal left = std::min(x - wide / 2, viewport()->width() - wide);
         painter.drawText(QRectF(left, 0, wide, rulerHeight()), Qt::AlignCenter, text);
     }
@@ -128,7 +128,7 @@ void SequenceView::paintNames(QPainter& painter) const
         if (node == m_snapshot->nodes.end())
             continue;
         const bool isSelected = node->name == m_selectedNode.toStdString();
-        const auto drawnAs = isApp(*m_snapshot, *node) ? lab::NodeKind::Target : node->kind; // as in the picture
+        const auto drawnAs = isApp(*m_snapshot, *node) ? lab::NodeKind::Target : node->kind; // as in the topology view
         drawNodeShape(painter, QRectF(16, lane.y - size / 2, size, size), drawnAs, node->state,
             node->kind == lab::NodeKind::Alertmanager && node->position >= 0 ? QString::number(node->position)
                                                                              : QString());
@@ -161,12 +161,12 @@ void SequenceView::paintItem(QPainter& painter, const PlacedItem& one) const
         painter.drawRoundedRect(one.box, 5, 5);
         painter.setBrush(ground);
         painter.drawRoundedRect(one.box, 5, 5);
-        if (item.isStrong) { // twice as strong: this one decides who sends
+        if (item.isStrong) { // emphasized because the peer wait determines who sends
             painter.setPen(QPen(color, 1));
             painter.drawRoundedRect(one.box.adjusted(0.5, 0.5, -0.5, -0.5), 5, 5);
         }
     } else {
-        if (item.kind != Kind::Point) { // it lasts
+        if (item.kind != Kind::Point) { // the item has a duration
             painter.setPen(QPen(colors.panel, 3));
             painter.drawLine(one.line);
             painter.setPen(QPen(color, 1.5, Qt::DotLine));
@@ -288,7 +288,7 @@ void SequenceView::paintDecision(QPainter& painter, const PlacedItem& one) const
     painter.drawText(box, Qt::AlignCenter, one.text);
 }
 
-/// Under all that has happened: it would cross the newest texts.
+/// Called before the items are painted, so that the line doesn't cross the newest labels.
 void SequenceView::paintNow(QPainter& painter) const
 {
     const auto& colors = Theme::instance().colors();
@@ -300,7 +300,7 @@ void SequenceView::paintNow(QPainter& painter) const
     painter.drawLine(QPointF(x, top), QPointF(x, top + viewport()->height()));
 }
 
-/// The moment that is shown, where it is not now.
+/// Paints the playhead's time on the ruler, unless the playhead is live.
 void SequenceView::paintMoment(QPainter& painter) const
 {
     const auto& theme = Theme::instance();

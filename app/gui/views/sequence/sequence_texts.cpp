@@ -16,14 +16,15 @@ namespace {
 
 using Kind = SequenceItem::Kind;
 
-constexpr qreal textGap = 6; ///< between a picture and its text, and after it
+constexpr qreal textGap = 6; ///< Pixels between an icon and its label, and after the label.
 
-/// How much of a row a thing takes, with its text.
+/// The horizontal range that an item and its label occupy.
 struct Extent {
     qreal left = 0, right = 0;
 };
 
-/// Cuts and messages lie between two lanes; a scrape that failed ends on one.
+/// Returns the key of an item's row: {true, y} between two lanes, or {false, lane} on a lane. Cuts and messages lie
+/// between lanes, except that a failed scrape ends on one.
 std::pair<bool, int> rowOf(const PlacedItem& one)
 {
     const bool isMessage = one.item->kind == Kind::Message;
@@ -33,17 +34,17 @@ std::pair<bool, int> rowOf(const PlacedItem& one)
     return {isBetween, isBetween ? int(one.box.center().y()) : one.lane};
 }
 
-/// Where a text fits beside a picture that is `own` in its row; nothing where it does not. What lasts may have it on
-/// its left, since more comes after it.
+/// Returns the x coordinate of a label beside the icon `own`, or std::nullopt if it doesn't fit. With `mayBeLeft` the
+/// left side is tried too, which suits outages because other items tend to follow them.
 std::optional<qreal> placeText(const std::vector<Extent>& row, std::vector<Extent>::const_iterator own, qreal width,
     qreal gap, const TimeScale& scale, bool mayBeLeft)
 {
     qreal before = scale.left;
-    constexpr int near = 4; // a bar may reach further than what came after it
+    constexpr int near = 4; // a bar may extend beyond the items that follow it
     for (auto other = own; other != row.begin() && own - other < near;)
         before = std::max(before, (--other)->right);
     if (before > own->right)
-        return std::nullopt; // it lies on a bar, which has a text of its own
+        return std::nullopt; // the icon lies on a bar, which has its own label
     const auto next = std::find_if(own, row.end(), [&](const Extent& other) { return other.left > own->left; });
     if (own->right + gap + width + textGap <= (next == row.end() ? scale.right : next->left))
         return own->right + gap;
@@ -55,8 +56,8 @@ struct SequenceText {
     Q_DECLARE_TR_FUNCTIONS(SequenceView)
 };
 
-/// Between two messages of one group: what a student should not have to reckon. Its text is beside the line where there
-/// is no room on it.
+/// Places the dimension line between two notifications of one group, so that students don't have to calculate the
+/// interval. The label goes beside the line if it doesn't fit on it.
 void placeDistance(
     PlacedItem& one, const std::vector<PlacedItem>& placed, const TimeScale& scale, const SequenceSizes& sizes)
 {
@@ -74,7 +75,7 @@ void placeDistance(
     one.distanceBox = QRectF(left, y - metrics.height() / 2, room, metrics.height());
 }
 
-/// Where its text is painted; empty where it has none.
+/// Returns the bounds of an item's label, or an empty rectangle if it has none.
 QRectF textBoxOf(const PlacedItem& one, const TimeScale& scale, const QFontMetricsF& metrics)
 {
     const auto kind = one.item->kind;
@@ -86,7 +87,7 @@ QRectF textBoxOf(const PlacedItem& one, const TimeScale& scale, const QFontMetri
     return {left, one.box.center().y() - metrics.height() / 2, width, metrics.height()};
 }
 
-/// Things of one lane may happen at the same time, as the waits of two groups do. The first text keeps its place.
+/// Removes labels that overlap an earlier one. Items in one lane can be simultaneous, such as the waits of two groups.
 void dropOverprinted(std::vector<PlacedItem>& placed, const TimeScale& scale, const SequenceSizes& sizes)
 {
     const QFontMetricsF metrics(sizes.font);
@@ -103,7 +104,7 @@ void dropOverprinted(std::vector<PlacedItem>& placed, const TimeScale& scale, co
         const auto isOnIt = [&](const PlacedItem& other) {
             return &other > &one && other.item->kind == Kind::Decision && other.box.intersects(one.box);
         };
-        if (std::ranges::any_of(placed, isOnIt)) { // it is painted later
+        if (std::ranges::any_of(placed, isOnIt)) { // a later decision is painted over this one
             one.text.clear();
             one.box.setWidth(sizes.decision);
         }
@@ -126,7 +127,7 @@ QStringList waitTexts(const SequenceItem& item, Time now)
 {
     const double span = seconds((isZero(item.to) ? now : item.to) - item.from), whole = std::round(span);
     constexpr double soWhole = 0.05;
-    const bool isOver = !isZero(item.to); // while it runs the number does not jump
+    const bool isOver = !isZero(item.to); // don't round a running wait, or its label would jump
     const auto text =
         isOver && whole >= 1 && std::abs(span - whole) < soWhole ? QStringLiteral("%1 s").arg(whole) : spanText(span);
     QStringList texts{SequenceText::tr("%1: %2", "waits for position 0: 3 s").arg(item.text, text)};
@@ -138,7 +139,7 @@ QStringList waitTexts(const SequenceItem& item, Time now)
 void fitTexts(std::vector<PlacedItem>& placed, const TimeScale& scale, const SequenceSizes& sizes)
 {
     const QFontMetricsF metrics(sizes.font);
-    std::map<QString, qreal> widths; // a large cluster says the same few things thousands of times
+    std::map<QString, qreal> widths; // cached: a large cluster repeats a few labels thousands of times
     std::map<std::pair<bool, int>, std::vector<Extent>> rows;
     for (const auto& one : placed)
         rows[rowOf(one)].push_back({one.box.left(), one.box.right()});
@@ -154,7 +155,7 @@ void fitTexts(std::vector<PlacedItem>& placed, const TimeScale& scale, const Seq
         if (wanted == 0)
             wanted = metrics.horizontalAdvance(one.text);
         if (kind == Kind::Decision) {
-            constexpr qreal ends = 20; // of the pill
+            constexpr qreal ends = 20;
             const auto next = std::find_if(own, row.end(), [&](const Extent& other) { return other.left > own->left; });
             const bool fits =
                 !sizes.isNarrow && one.box.left() + wanted + ends <= (next == row.end() ? scale.right : next->left);
@@ -163,7 +164,8 @@ void fitTexts(std::vector<PlacedItem>& placed, const TimeScale& scale, const Seq
             own->right = one.box.right();
             continue;
         }
-        const qreal gap = textGap + (kind == Kind::Message ? sizes.glyph * 0.6 : 0); // behind its cross
+        // leave space for a lost message's cross
+        const qreal gap = textGap + (kind == Kind::Message ? sizes.glyph * 0.6 : 0);
         const auto at = placeText(row, own, wanted, gap, scale, isLasting(*one.item));
         if (!at) {
             one.text.clear();

@@ -1,6 +1,6 @@
 #pragma once
 
-// What can be written into the lanes: as much as there is room for.
+// Chooses and positions the labels of the sequence diagram to fit the available space.
 
 #include "gui/views/sequence/sequence_layout.h"
 
@@ -8,13 +8,14 @@
 
 namespace halab::app {
 
-/// It is there though nothing happens in view.
+/// Returns true for a downtime or link cut, which is displayed even if it began before the visible range.
 bool isLasting(const SequenceItem& item);
 
-/// What a wait says, the longest first.
+/// Returns the alternative labels for a wait, longest first.
 QStringList waitTexts(const SequenceItem& item, Time now);
 
-/// A text stands beside its picture as far as the next thing in the lane leaves room. None lies on another.
+/// Places each label beside its icon if it fits before the next item in the lane. Removes labels that don't fit or
+/// would overlap.
 void fitTexts(std::vector<PlacedItem>& placed, const TimeScale& scale, const SequenceSizes& sizes);
 
 } // namespace halab::app

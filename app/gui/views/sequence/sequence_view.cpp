@@ -21,15 +21,15 @@ namespace halab::app {
 
 namespace {
 
-constexpr auto widthAtFirst = std::chrono::seconds{20}; ///< in which a wait of two seconds has room for its words
+constexpr auto widthAtFirst = std::chrono::seconds{20}; ///< At this scale, a two-second wait has space for its label.
 constexpr auto widthMin = std::chrono::milliseconds{2};
-/// Live, ten pictures a second are enough: the moving messages are in the picture of the cluster.
+/// Ten updates per second are enough for a live run, because messages are animated in the topology view instead.
 constexpr int followEveryMs = 100;
-/// Crowded lanes are drawn more rarely, so that they cost about the same.
+/// The update interval grows with the number of items and lanes, which keeps the CPU load roughly constant.
 constexpr int followMsPerItem = 2, followMsPerLane = 10, followAtLeastEveryMs = 1000;
-/// In letters: with less, names are shapes.
+/// Below this width, in average characters, lanes show node icons without names.
 constexpr int namesFrom = 70;
-/// Where the playhead stands when the lanes have to follow it.
+/// Position of the playhead, as a fraction of the width, after the view scrolls to follow it.
 constexpr double playheadShare = 0.7;
 
 Duration stretched(Duration span, double factor) { return Duration(Duration::rep(double(span.count()) * factor)); }
@@ -82,7 +82,7 @@ void SequenceView::addRows(int first, int last)
     for (int row = first; row <= last; ++row)
         m_sequence.add(*m_events.eventAt(row));
     if (before && before != frontOf())
-        arrange(); // what is on screen may be among those that were let go
+        arrange(); // the layout may point to items that were just dropped
     followSoon();
 }
 
@@ -98,7 +98,7 @@ void SequenceView::showSnapshot(const lab::SnapshotPtr& snapshot)
 {
     const bool isFirst = !std::exchange(m_snapshot, snapshot);
     if (isFirst && isVisible())
-        return follow(); // or it would say that there is nothing
+        return follow(); // otherwise the view would briefly claim that nothing has happened
     followSoon();
 }
 
@@ -120,7 +120,7 @@ void SequenceView::follow()
     const auto end = m_playhead.end();
     if (isZero(end))
         return;
-    if (!m_events.events().empty()) // the events come later than the clock, but in their order
+    if (!m_events.events().empty()) // use the last event's time: events lag behind the clock, but arrive in order
         m_sequence.settle(m_events.events().back().at);
     auto width = m_scale.to - m_scale.from;
     const bool isFirst = width <= Duration::zero();
@@ -138,7 +138,7 @@ void SequenceView::follow()
 
 void SequenceView::setScale(Time from, Time to)
 {
-    if (from < m_playhead.begin()) { // nothing is before it
+    if (from < m_playhead.begin()) { // don't scroll past the start of the run
         to += m_playhead.begin() - from;
         from = m_playhead.begin();
     }
@@ -165,7 +165,7 @@ void SequenceView::zoom(double factor) { zoom(factor, m_playhead.moment()); }
 
 QString SequenceView::widthText() const
 {
-    const bool hasTime = m_scale.to > m_scale.from; // before a run it is as wide as one begins
+    const bool hasTime = m_scale.to > m_scale.from; // before a run starts, report the initial duration
     const double width = seconds(hasTime ? m_scale.to - m_scale.from : Duration(widthAtFirst));
     return width < 1 ? tr("%1 ms wide").arg(qRound(width * 1000)) : tr("%1 wide").arg(spanText(width));
 }
@@ -253,7 +253,7 @@ const PlacedItem* SequenceView::itemAt(const QPointF& position) const
 {
     constexpr qreal near = 5;
     const QPointF at = position - QPointF(0, rulerHeight() - verticalScrollBar()->value());
-    for (const auto& one : m_placed | std::views::reverse) // what is painted last is on top
+    for (const auto& one : m_placed | std::views::reverse) // topmost item first
         if (one.box.adjusted(-2, -2, 2, 2).contains(at))
             return &one;
     for (const auto& one : m_placed | std::views::reverse) {
@@ -278,7 +278,7 @@ const PlacedItem* SequenceView::chosen() const
 
 void SequenceView::choose(const PlacedItem& one)
 {
-    const auto& item = *one.item; // `one` is laid out anew when the playhead moves
+    const auto& item = *one.item; // moving the playhead rebuilds the layout and invalidates `placedItem`
     const auto text = spoken(item);
     m_playhead.goTo(item.from, item.event);
     setAccessibleDescription(text);
@@ -350,7 +350,8 @@ void SequenceView::wheelEvent(QWheelEvent* event)
     setScale(std::min(m_scale.from + by, last - (m_scale.to - m_scale.from)), std::min(m_scale.to + by, last));
 }
 
-/// Along the lane, by time; without a thing that is chosen, from the playhead on.
+/// Selects the next or previous item in the lane, starting at the playhead if nothing is selected. Scrolls if there is
+/// no such item in view.
 void SequenceView::moveAlong(int by)
 {
     const auto* now = chosen();
@@ -374,7 +375,7 @@ void SequenceView::moveAlong(int by)
         m_scale.to + stretched(m_scale.to - m_scale.from, by * 0.3));
 }
 
-/// To the thing of the next lane that is nearest in time.
+/// Selects the item nearest in time in the next non-empty lane.
 void SequenceView::moveAcross(int by)
 {
     const auto* now = chosen();

@@ -1,10 +1,11 @@
 #pragma once
 
-// What happened when: a lane a node, messages slanting between them, waits as bars, decisions with their reason.
+// The sequence diagram of a run: one lane per node, messages as slanted arrows, waits as bars, and decisions with their
+// reason.
 //
-// Mouse: a click on a thing goes to its moment, on a name it chooses the node; the wheel scrolls through time, with
-// Ctrl it zooms around the pointer. Keys: up and down change the lane, left and right go along it, Enter opens, + and −
-// zoom.
+// Mouse: clicking an item moves the playhead to it, and clicking a name selects the node. The wheel scrolls through
+// time; with Ctrl it zooms around the pointer. Keyboard: Up and Down change the lane, Left and Right move along it,
+// Enter activates the item, + and − zoom.
 
 #include "exercise/snapshot.h"
 #include "gui/views/sequence/sequence_items.h"
@@ -28,23 +29,23 @@ public:
 
     void showSnapshot(const lab::SnapshotPtr& snapshot);
     void setSelectedNode(const QString& node);
-    /// Tells everything again, by the filter as it is now.
+    /// Rebuilds all items from the events, using the current filter.
     void rebuild();
     void clear();
 
-    /// Closer (`factor` below 1) or wider, around `around`.
+    /// Zooms in (`factor` below 1) or out, keeping the time `around` in place.
     void zoom(double factor, Time around);
     void zoom(double factor);
-    static constexpr double zoomStep = 1.5; ///< of one key, button or notch
+    static constexpr double zoomStep = 1.5; ///< Zoom factor per key press, button click or wheel notch.
     const TimeScale& scale() const { return m_scale; }
-    /// "13 s wide".
+    /// Returns the length of the visible time range, such as "13 s wide".
     QString widthText() const;
 
     const std::vector<PlacedItem>& placed() const { return m_placed; }
     const std::vector<Lane>& lanes() const { return m_lanes; }
-    /// "00:33.3, alertmanager-2, sent: …": as it is read out.
+    /// Returns the screen reader text of `item`, such as "00:33.3, alertmanager-2, sent: …".
     QString spoken(const SequenceItem& item) const;
-    /// In the viewport's coordinates, for tests and tooltips.
+    /// Returns the item's bounds in viewport coordinates, for tests and tooltips.
     QRectF boxOf(const PlacedItem& one) const;
     QPointF nameOf(int lane) const;
 
@@ -52,7 +53,8 @@ public:
     QSize minimumSizeHint() const override;
 
 Q_SIGNALS:
-    void opened(halab::EventId event); ///< by a click or Enter: its node should show what it is about
+    /// Emitted on a click or Enter, to show the event's details in its node's inspector.
+    void opened(halab::EventId event);
     void nodeChosen(const QString& node);
     void scaleChanged();
 
@@ -72,7 +74,7 @@ protected:
 
 private:
     void addRows(int first, int last);
-    /// The playhead has moved, or the lab's time: what is shown follows.
+    /// Updates the visible range after the playhead has moved or lab time has advanced.
     void follow();
     void followSoon();
     void arrange();
@@ -90,7 +92,7 @@ private:
     void paintLanes(QPainter& painter) const;
     void paintNames(QPainter& painter) const;
     void paintItem(QPainter& painter, const PlacedItem& one) const;
-    /// Over all pictures, so that no arrow crosses it.
+    /// Paints an item's label. Called after all icons and arrows, so that none crosses it.
     void paintText(QPainter& painter, const PlacedItem& one) const;
     void paintMessage(QPainter& painter, const PlacedItem& one) const;
     void paintDecision(QPainter& painter, const PlacedItem& one) const;
@@ -111,7 +113,7 @@ private:
     QString m_selectedNode;
     EventId m_hovered = 0;
     QTimer m_soon;
-    bool m_isAtEnd = true; ///< goes along with the lab's time
+    bool m_isAtEnd = true; ///< The visible range scrolls as lab time advances.
 };
 
 } // namespace halab::app

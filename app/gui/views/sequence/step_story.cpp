@@ -16,7 +16,7 @@ namespace halab::app {
 
 namespace {
 
-/// Ten pictures a second are enough for words.
+/// Ten updates per second are enough for text.
 constexpr int refreshEveryMs = 100;
 
 const lab::StepView* guideStep(const lab::GuideView& guide, const std::string& id)
@@ -25,7 +25,7 @@ const lab::StepView* guideStep(const lab::GuideView& guide, const std::string& i
     return found == guide.steps.end() ? nullptr : &*found;
 }
 
-/// Its questions are about what has happened, or will: nothing is to be done in it.
+/// Returns true if the step only asks questions and requires no action in the lab.
 bool onlyAsks(const lab::GuideView& guide, const std::string& id)
 {
     static constexpr std::array<std::string_view, 3> kinds{"quiz", "explain", "predict"};
@@ -36,20 +36,19 @@ bool onlyAsks(const lab::GuideView& guide, const std::string& id)
             (!step->checks.empty() && std::ranges::none_of(step->checks, isCommand)));
 }
 
-/// All that the step waits for is the answer.
+/// Returns true if the step is waiting only for answers about what has already happened.
 bool asksAboutStory(const lab::StepView& step)
 {
     bool isAsked = false;
     for (const auto& check : step.checks) {
-        const bool isOpen = check.verdict != lab::Verdict::Pass; // a wrong answer is no end
+        const bool isOpen = check.verdict != lab::Verdict::Pass; // a wrong answer leaves the check open
         if (isOpen && check.questions.empty())
-            return false; // more is to come
+            return false; // an action is still required
         isAsked = isAsked || (isOpen && !check.questions.empty());
     }
     return isAsked && step.kind != "predict";
 }
 
-/// Something began in it.
 bool hasNews(const lab::StoryReader& reader, Time from, Time until)
 {
     return std::ranges::any_of(
@@ -66,7 +65,7 @@ StoryPart storyPart(const lab::StoryReader& reader, const lab::Snapshot& snapsho
     for (const auto& step : reader.steps()) {
         if (step.from > now)
             break;
-        if (isLast) { // until the next but one, what happens still comes of it
+        if (isLast) { // later events count as effects of this step until the step after the next begins
             if (&step != &reader.steps().back())
                 until = step.from;
             break;
@@ -79,7 +78,7 @@ StoryPart storyPart(const lab::StoryReader& reader, const lab::Snapshot& snapsho
         return {.from = snapshot.startedAt, .until = now};
     const bool isOver = snapshot.guide.finished || !last.empty();
     while (isOver && told.size() > 1 && !hasNews(reader, told.back()->from, until))
-        told.pop_back(); // what it asks for was done a step early
+        told.pop_back(); // the step's task was already done during the previous step
     return {.from = told.back()->from, .passedAt = told.back()->passedAt, .until = until};
 }
 
@@ -155,17 +154,18 @@ void StepStory::showEvent(QShowEvent*) { refresh(); }
 
 void StepStory::paintEvent(QPaintEvent*) { QPainter(this).fillRect(rect(), Theme::instance().colors().panel); }
 
-/// The story that a question asks about stands still until it is answered.
+/// Freezes the story while a question asks about it, and unfreezes it once that is answered.
 void StepStory::noteQuestion()
 {
     const auto& guide = m_snapshot->guide;
     const bool hasStep = guide.currentStep >= 0 && guide.currentStep < int(guide.steps.size());
     const auto* step = hasStep ? &guide.steps[std::size_t(guide.currentStep)] : nullptr;
-    const bool isAsked = step && guide.currentStep > 0 && asksAboutStory(*step); // before it there was no story
+    // the first step has no earlier story to ask about
+    const bool isAsked = step && guide.currentStep > 0 && asksAboutStory(*step);
     if (!isAsked) {
         m_heldAt = zeroTime;
         m_heldStep.clear();
-    } else if (m_heldStep != step->id && m_read < 0) { // from the moment at which the question is shown
+    } else if (m_heldStep != step->id && m_read < 0) { // freeze when the question becomes visible
         m_heldStep = step->id;
         m_heldAt = m_snapshot->now;
     }
@@ -176,7 +176,7 @@ void StepStory::refresh()
     refreshHead();
     if (!m_snapshot)
         return m_view->clear();
-    // What goes on grows by the second; else only news change the picture.
+    // Redraw only after new events, or once per second to extend the blocks in progress.
     const auto now = isHeld() ? m_heldAt : m_snapshot->now;
     const auto second = std::chrono::floor<std::chrono::seconds>(now);
     if (m_told == m_reader.revision() && m_toldAt == second)
@@ -191,7 +191,7 @@ void StepStory::refresh()
 void StepStory::refreshHead()
 {
     const auto timeOf = [this](Time at) { return m_snapshot ? labTime(at, m_snapshot->startedAt) : QString(); };
-    const bool isAsked = isHeld() && m_read < 0; // who reads a finished step does not see the question yet
+    const bool isAsked = isHeld() && m_read < 0; // the question isn't visible while a finished step is reviewed
     const auto note = isAsked ? tr("stopped at %1 until you answer the question").arg(timeOf(m_heldAt))
                               : tr("main events only · scroll left for earlier steps");
     if (m_note->text() != note)
@@ -201,7 +201,7 @@ void StepStory::refreshHead()
     const auto text = !m_snapshot ? QString() : isPaused ? tr("paused %1").arg(time) : tr("● live %1").arg(time);
     if (text == m_clock->text())
         return;
-    // Of a fixed size, or the whole window would be laid out ten times a second.
+    // Use a fixed size, or the entire window would be laid out ten times per second.
     const QFontMetrics metrics(m_clock->font());
     const QSize wanted(metrics.horizontalAdvance(text) + metrics.averageCharWidth(), metrics.height());
     if (wanted.width() > m_clock->width() || wanted.height() != m_clock->height())

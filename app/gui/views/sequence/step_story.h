@@ -1,7 +1,7 @@
 #pragma once
 
-// The story of the current step below the picture: a row for each node, on a time axis to scale. It
-// stands still while a question asks about it.
+// The panel below the topology view that shows the story of the current step: one row per node on a linear time axis.
+// It freezes while a question asks about it.
 
 #include "exercise/snapshot.h"
 #include "gui/views/sequence/step_story_view.h"
@@ -26,10 +26,11 @@ public:
     void show(const lab::SnapshotPtr& snapshot);
     void add(const lab::EventBatch& events);
     void clear();
-    /// The finished step that somebody reads, from 0: its story stays until they go on. -1: the current one is told.
+    /// Shows the story of the finished step with this 0-based index while the user reviews it. -1 returns to the
+    /// current step.
     void read(int step);
 
-    /// A question asks about what is shown.
+    /// Returns true while the story is frozen because an unanswered question asks about it.
     bool isHeld() const { return !isZero(m_heldAt); }
     StepStoryView* view() const { return m_view; }
 
@@ -55,15 +56,14 @@ private:
     StepStoryView* m_view;
     QTimer m_soon;
     Time m_heldAt = zeroTime;
-    std::string m_heldStep; ///< whose question holds it
-    int m_read = -1; ///< a finished step that is told
-    std::uint64_t m_told = 0; ///< the revision that is shown
+    std::string m_heldStep; ///< The step whose question froze the story.
+    int m_read = -1; ///< See setReviewedStep().
+    std::uint64_t m_told = 0; ///< Revision of m_reader that is displayed.
     Time m_toldAt = zeroTime;
 };
 
-/// The part of a run that is told at `now`. A step that only asks goes on with the story of the one before it, and so
-/// does a finished one in which nothing began.
-/// `last`: the id of the step to be told; empty: the current one.
+/// Returns the time range of a step's story as of `now`. An empty `stepId` selects the current step. A step that only
+/// asks questions continues the previous step's story, as does a finished step in which nothing began.
 StoryPart storyPart(
     const lab::StoryReader& reader, const lab::Snapshot& snapshot, Time now, const std::string& last = {});
 

@@ -7,7 +7,7 @@ namespace halab::app {
 
 namespace {
 
-/// One block.
+/// The accessible interface of one block of a step's story.
 class StoryEntry : public AccessibleItem<StepStoryView> {
 public:
     using AccessibleItem::AccessibleItem;

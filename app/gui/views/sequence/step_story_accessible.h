@@ -1,8 +1,10 @@
 #pragma once
 
+// Screen reader support for StepStoryView.
+
 namespace halab::app {
 
-/// Has screen readers see the story of a step as a list, an entry a block. Once is enough, more do no harm.
+/// Exposes StepStoryView to screen readers as a list with one entry per block. Safe to call more than once.
 void installStoryAccessible();
 
 } // namespace halab::app

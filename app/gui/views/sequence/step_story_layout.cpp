@@ -18,7 +18,7 @@ using Kind = lab::StoryBlock::Kind;
 using Shape = PlacedBlock::Shape;
 using Line = std::vector<PlacedBlock>;
 
-/// Places the blocks of one row after the other.
+/// Positions and labels the blocks of a row horizontally.
 class RowPlacer {
 public:
     RowPlacer(const TimeScale& scale, Time now, const StepStorySizes& sizes)
@@ -29,18 +29,19 @@ public:
     {
     }
 
-    /// Its lines, at least one. Boxes have no height yet.
+    /// Distributes the blocks of `row` over one or more lines. The boxes have no vertical position yet.
     std::vector<Line> linesOf(const lab::StoryRow& row) const
     {
         std::vector<Line> lines(1);
-        std::vector<qreal> ends{m_scale.left}; // of the last bar in each line
-        std::map<std::string, std::size_t> usual; // what is about the same thing stays in its line
+        std::vector<qreal> ends{m_scale.left}; // right edge of the last bar in each line
+        std::map<std::string, std::size_t> usual; // keeps blocks with the same subject on the same line
         bool wasLongAway = true;
         for (const auto& block : row.blocks) {
             auto one = shaped(block);
             if (lab::isAbsence(block.kind))
                 wasLongAway = one.shape == Shape::Bar;
-            // A node's return ends the bar of its absence, and leaves the place of its time to what comes of it.
+            // The mark for a node's return goes at the end of its downtime bar, which leaves its actual position free
+            // for the events that it causes.
             if (block.kind == Kind::Back && wasLongAway)
                 one.box.moveLeft(std::max(one.box.left() - m_sizes.mark, m_scale.left));
             const bool isEarlier = (one.shape == Shape::Bar ? endOf(block) : block.from) < m_scale.from;
@@ -83,7 +84,7 @@ private:
         return placed(Shape::Mark, x, m_sizes.mark);
     }
 
-    /// Marks that would touch stand side by side or become one with a number, and ticks become one.
+    /// Shifts overlapping marks apart or merges them into one with a count. Overlapping ticks are always merged.
     void makeRoom(Line& line) const
     {
         const auto leftOf = [](const PlacedBlock& one) { return one.box.left(); };
@@ -108,7 +109,8 @@ private:
         line = std::move(out);
     }
 
-    /// Marks come first, since a bar has more places for its words. Of the ticks of a kind, one says what they are.
+    /// Labels marks first, because a bar has more possible positions for its label. Only one tick of each kind is
+    /// labelled.
     void label(Line& line, std::set<std::string>& named) const
     {
         for (auto& one : line)
@@ -125,7 +127,8 @@ private:
         }
     }
 
-    /// Up to the next thing. The label of a mark may lie on the state in which its node is, and on a flush's stem.
+    /// Places a label between a block and the next one. A mark's label may overlap a bar that shows its node's state,
+    /// or the stem of a flush tick.
     void labelBeside(PlacedBlock& one, const Line& line) const
     {
         const qreal left = one.box.right() + 3;
@@ -146,7 +149,7 @@ private:
             one.ground = ground;
     }
 
-    /// Between the marks that lie on it.
+    /// Places a label inside `bar`, between the marks that lie on it.
     void labelInside(PlacedBlock& bar, const Line& line) const
     {
         std::vector<std::pair<qreal, qreal>> gaps;
@@ -166,11 +169,11 @@ private:
             bar.ground = &bar.block();
     }
 
-    /// The longest of its labels for which one of the gaps is wide enough.
+    /// Assigns the longest label that fits into one of `gaps`. Returns false if none fits.
     bool fit(PlacedBlock& one, const std::vector<std::pair<qreal, qreal>>& gaps) const
     {
         if (std::ranges::none_of(gaps, [&](const auto& gap) { return gap.second - gap.first > m_sizes.tick; }))
-            return false; // most ticks: measuring words takes time
+            return false; // avoids the cost of measuring text for most ticks
         const auto labels =
             one.shape == Shape::Tick ? std::vector{one.block().text} : lab::storyLabels(one.block(), m_now);
         for (const auto& words : labels) {
@@ -194,14 +197,15 @@ private:
     QFontMetricsF m_metrics;
 };
 
-/// Nothing begins or ends in it.
+/// Returns true if all blocks of `row` began before the visible range and are still in progress.
 bool isQuiet(const lab::StoryRow& row, const TimeScale& scale)
 {
     return std::ranges::all_of(
         row.blocks, [&](const auto& block) { return block.from < scale.from && block.isOpen(); });
 }
 
-/// Gives each block of a line its height. A scrape is a dot among the marks, and goes to the foot where one hides it.
+/// Sets the y position and height of each block in `line`. A scrape is a dot level with the marks, but moves to the
+/// tick strip if a mark or bar would cover it.
 void setHeights(Line& line, qreal top, qreal height, const StepStorySizes& sizes)
 {
     const qreal bar = std::min(height - sizes.foot, sizes.barMax);

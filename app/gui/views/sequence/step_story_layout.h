@@ -1,7 +1,7 @@
 #pragma once
 
-// Where the blocks of a step's story stand: on a time axis to scale, none on top of another. What lasts is a bar, what
-// happens at once is a mark, and what a timer repeats is a tick. Pure geometry.
+// Computes the geometry of a step's story: positions its blocks on a linear time axis without overlaps. A block with a
+// duration is a bar, an instantaneous event is a mark, and a periodic event is a tick.
 
 #include "gui/views/sequence/time_scale.h"
 #include "lab/words/step_story.h"
@@ -14,37 +14,42 @@
 
 namespace halab::app {
 
+/// Pixel sizes and fonts of StepStoryView.
 struct StepStorySizes {
     QFont font, axisFont;
-    qreal lineMin = 19, lineMax = 30; ///< a row has a line for each bar that runs at the same time
+    qreal lineMin = 19, lineMax = 30; ///< A node's row has one line per concurrent bar.
     qreal barMax = 21;
-    qreal foot = 4; ///< below the bars of a line, for ticks
-    qreal mark = 17, tick = 7; ///< their widths
+    qreal foot = 4; ///< Space for ticks below the bars of a line.
+    qreal mark = 17, tick = 7;
     qreal padding = 5, axis = 17;
 
-    /// All of them follow from the letters.
+    /// Derives all sizes from the height of `font`.
     static StepStorySizes ofFont(const QFont& font);
-    /// Right of the axis: marks that come at its end need it.
+    /// Returns the space reserved right of the axis for marks at its end.
     qreal margin() const { return 5 * mark; }
 };
 
-/// A mark gives way to those before it by so many of its widths at most; then the last one stands for several.
+/// Maximum distance, in mark widths, by which a mark is shifted to avoid earlier ones. Beyond that it is merged with
+/// the previous mark.
 inline constexpr int marksShiftMax = 2;
 
+/// A story block with its shape, position and label.
 struct PlacedBlock {
     enum class Shape { Bar, Mark, Tick };
 
-    std::vector<const lab::StoryBlock*> blocks; ///< several where there is no room for each; never empty
+    /// Never empty. Holds several blocks if they were merged for lack of space.
+    std::vector<const lab::StoryBlock*> blocks;
     Shape shape = Shape::Mark;
-    int row = 0, line = 0; ///< both counted from the top
-    QRectF box = {}; ///< from the top of the first line
-    QString label = {}; ///< the longest one that fits; may be empty
+    int row = 0, line = 0; ///< Indexes, both counted from the top of the layout.
+    QRectF box = {}; ///< Relative to the top of the first line.
+    QString label = {}; ///< The longest label that fits; may be empty.
     QRectF labelBox = {};
-    const lab::StoryBlock* ground = nullptr; ///< the bar on which the label lies
+    const lab::StoryBlock* ground = nullptr; ///< The bar underneath the label, or nullptr.
 
     const lab::StoryBlock& block() const { return *blocks.front(); }
 };
 
+/// The lines that the row of one node or link occupies.
 struct PlacedRow {
     const lab::StoryRow* row = nullptr;
     int line = 0, lines = 1;
@@ -52,12 +57,13 @@ struct PlacedRow {
 
 struct StoryLayout {
     std::vector<PlacedRow> rows;
-    std::vector<PlacedBlock> blocks; ///< line by line, and from left to right
-    qreal line = 1; ///< its height
+    std::vector<PlacedBlock> blocks; ///< Ordered by line, then from left to right.
+    qreal line = 1;
     int lines = 0, linesInSight = 0;
 };
 
-/// `now` ends what still goes on. Where `height` is too little for all rows, those without news are left out first.
+/// Lays out `rows`. Blocks still in progress extend to `now`. If `height` is too small for all rows, rows in which
+/// nothing starts or ends are omitted first.
 StoryLayout layoutStory(const std::vector<lab::StoryRow>& rows, const TimeScale& scale, Time now, qreal height,
     const StepStorySizes& sizes);
 

@@ -1,4 +1,4 @@
-// How the story of a step is drawn.
+// The painting code of StepStoryView.
 
 #include "gui/kit/theme/theme.h"
 #include "gui/session/run_mark.h"
@@ -18,7 +18,7 @@ using Shape = PlacedBlock::Shape;
 
 struct Look {
     const char* meaning = "";
-    RunMark::Picture picture = {}; ///< as a mark
+    RunMark::Picture picture = {}; ///< Used when the block is drawn as a mark.
 };
 
 Look lookOf(const lab::StoryBlock& block)
@@ -44,7 +44,7 @@ Look lookOf(const lab::StoryBlock& block)
     case Kind::Resolved:
     case Kind::Dropped:
         return {"ok", Glyph::AlertResolved};
-    case Kind::Link: // whole again, it lasts no longer
+    case Kind::Link: // a repaired link has no duration
         return block.from == block.to ? Look{"ok", Symbol::Check} : Look{"alert", Symbol::TornLink};
     case Kind::Pending:
     case Kind::Firing:
@@ -91,7 +91,8 @@ QColor fillOf(const lab::StoryBlock& bar)
     return bar.kind == Kind::Firing ? colorOf(bar) : Theme::instance().soft(colorOf(bar));
 }
 
-/// Of several in one place, trouble is seen first.
+/// Returns the block that determines the appearance of a merged group: the first failed or unwanted one, otherwise the
+/// first.
 const lab::StoryBlock& foremost(const PlacedBlock& one)
 {
     const auto found = std::ranges::find_if(
@@ -132,7 +133,7 @@ void StepStoryView::paintEvent(QPaintEvent* /*event*/)
     painter.drawRoundedRect(boxOf(*one).adjusted(-2, -2, 2, 2), m_sizes.padding, m_sizes.padding);
 }
 
-/// Where steps began, and the times for which that leaves room.
+/// Paints the start of each step, then the time labels that still fit.
 void StepStoryView::paintAxis(QPainter& painter) const
 {
     const auto& colors = Theme::instance().colors();
@@ -172,7 +173,7 @@ void StepStoryView::paintRow(QPainter& painter, const PlacedRow& row) const
         QFontMetricsF(m_sizes.font).elidedText(rowName(*row.row), Qt::ElideRight, box.width()));
 }
 
-/// A scrape is a dot, or a cross. Other ticks are pins, whose foot no bar hides.
+/// Paints a scrape as a dot, or as a cross if it failed. Other ticks are pins whose base stays visible below any bar.
 void StepStoryView::paintTick(QPainter& painter, const PlacedBlock& one) const
 {
     const auto& block = story_painting::foremost(one);
@@ -231,7 +232,7 @@ void StepStoryView::paintLabel(QPainter& painter, const PlacedBlock& one) const
     const auto box = one.labelBox.translated(0, linesTop());
     const auto ground = one.ground ? story_painting::fillOf(*one.ground) : theme.colors().panel;
     if (!one.ground)
-        painter.fillRect(box, ground); // no line runs through the words
+        painter.fillRect(box, ground); // keeps grid lines from crossing the text
     const QColor onFull =
         Theme::contrast(Qt::white, ground) > Theme::contrast(Qt::black, ground) ? Qt::white : Qt::black;
     const bool isOnFull = one.ground && one.ground->kind == story_painting::Kind::Firing;

@@ -24,10 +24,11 @@ namespace halab::app {
 namespace story_view {
 
 constexpr int linesWished = 7;
-constexpr std::size_t toldMax = 10; ///< of the blocks that share a place
+constexpr std::size_t toldMax = 10; ///< Maximum number of merged blocks listed in a tooltip or screen reader text.
+/// Lab time per unit of the horizontal scroll bar.
 constexpr std::chrono::milliseconds scrollUnit{100};
 
-/// From the causes to the effects, as the picture has them from left to right.
+/// Returns the node names from cause to effect, in the topology view's left-to-right order.
 std::vector<std::string> nodesInOrder(const lab::Snapshot& snapshot)
 {
     std::vector<std::string> out;
@@ -38,7 +39,7 @@ std::vector<std::string> nodesInOrder(const lab::Snapshot& snapshot)
     return out;
 }
 
-/// A line for each of its blocks.
+/// Returns one line of text for each block merged into `placed`, up to describedBlocksMax.
 template <class Tell> QStringList linesOf(const PlacedBlock& one, Tell tell)
 {
     QStringList lines;
@@ -81,7 +82,7 @@ void StepStoryView::setFontOf(const QFont& font)
     takeTheme();
 }
 
-/// Who has scrolled back stays there until another step is told.
+/// If the user has scrolled back, the position is preserved until a different step is shown.
 void StepStoryView::showPart(const StoryPart& part, const lab::Snapshot& snapshot)
 {
     using story_view::scrollUnit;
@@ -124,7 +125,7 @@ void StepStoryView::fetch()
     arrange();
 }
 
-/// "alertmanager-1 – 2": a link has two names, and little room.
+/// Returns a row's label. A link's two names are abbreviated to save space: "alertmanager-1 – 2".
 QString StepStoryView::rowName(const lab::StoryRow& row)
 {
     if (row.peer.empty())
@@ -150,12 +151,12 @@ void StepStoryView::arrange()
     m_scale.right = std::max(m_scale.left + 1, viewport()->width() - m_sizes.margin());
     m_layout = layoutStory(m_rows, m_scale, m_part.until, viewport()->height() - m_sizes.axis, m_sizes);
     verticalScrollBar()->setPageStep(m_layout.linesInSight);
-    verticalScrollBar()->setRange(0, m_layout.lines - m_layout.linesInSight); // by whole lines
+    verticalScrollBar()->setRange(0, m_layout.lines - m_layout.linesInSight); // the scroll unit is one line
     followNews();
     viewport()->update();
 }
 
-/// Who has scrolled stays there until something else happens.
+/// If the user has scrolled, the position is preserved until the next event.
 void StepStoryView::followNews()
 {
     const PlacedBlock* newest = nullptr;
@@ -165,7 +166,7 @@ void StepStoryView::followNews()
     m_newest = newest ? newest->block().event : 0;
     if (!newest || m_newest == m_scrolledAt)
         return;
-    for (const auto& one : shown()) // what the receivers got stays in sight, too, if there is room for both
+    for (const auto& one : shown()) // also keep received notifications visible if both fit
         if (one.block().kind == lab::StoryBlock::Kind::Received)
             scrollTo(one.line);
     scrollTo(newest->line);
@@ -187,7 +188,7 @@ bool StepStoryView::isInSight(int line) const
 
 QRectF StepStoryView::boxOf(const PlacedBlock& one) const { return one.box.translated(0, linesTop()); }
 
-/// In the first of its lines that is in sight; empty where none is.
+/// The name is placed on the row's first visible line. Returns an empty rectangle if no line is visible.
 QRectF StepStoryView::nameOf(const PlacedRow& row) const
 {
     const int line = std::clamp(verticalScrollBar()->value(), row.line, row.line + row.lines - 1);
@@ -221,7 +222,7 @@ QString StepStoryView::toolTipOf(const PlacedBlock& one) const
     return story_view::linesOf(one, tell).join(u'\n');
 }
 
-/// A mark lies on a bar, and a bar on the stem of a tick.
+/// Tests the shapes in stacking order: marks cover bars, and bars cover the stems of ticks.
 const PlacedBlock* StepStoryView::at(const QPointF& position) const
 {
     const auto point = position - QPointF(0, linesTop());
@@ -254,7 +255,8 @@ void StepStoryView::choose(const PlacedBlock* one)
     viewport()->update();
 }
 
-/// The next one in its line; without a chosen one the last of all.
+/// Returns the block next to the selected one in its line, or nullptr. Without a selection, returns the very last
+/// block.
 const PlacedBlock* StepStoryView::beside(int by) const
 {
     const auto& all = shown();
@@ -266,7 +268,7 @@ const PlacedBlock* StepStoryView::beside(int by) const
     return isThere && all[std::size_t(next)].line == now->line ? &all[std::size_t(next)] : nullptr;
 }
 
-/// The nearest one in the next line that has any.
+/// Returns the nearest block in the next non-empty line, or nullptr.
 const PlacedBlock* StepStoryView::across(int by) const
 {
     const auto* now = chosen();
@@ -336,7 +338,7 @@ void StepStoryView::mouseMoveEvent(QMouseEvent* event)
     viewport()->setCursor(isName || at(event->position()) ? Qt::PointingHandCursor : Qt::ArrowCursor);
 }
 
-/// Where all rows are in sight, it goes through time.
+/// If all rows are visible, the wheel scrolls through time.
 void StepStoryView::wheelEvent(QWheelEvent* event)
 {
     if (verticalScrollBar()->maximum() > 0)

@@ -1,10 +1,10 @@
 #pragma once
 
-// The story of a run on a time axis, a row a node. It shows the step that is told now; what came before lies to the
-// left. Who owns it says which step that is (step_story.h).
+// Draws the story of a run on a time axis, with one row per node. It shows one step, chosen by its owner (see
+// StepStoryPanel); earlier steps are reached by scrolling left.
 //
-// Mouse: a click on a block asks for its event, on a name for its node. Keys: the arrows go from block to block, Page
-// Up and Page Down through time, Enter asks for the event, End leads back to what happens now.
+// Mouse: clicking a block requests its event, and clicking a name selects the node. Keyboard: the arrow keys move
+// between blocks, Page Up and Page Down scroll through time, Enter requests the event, and End returns to the present.
 
 #include "exercise/snapshot.h"
 #include "gui/views/sequence/step_story_layout.h"
@@ -13,34 +13,34 @@
 
 namespace halab::app {
 
-/// The part of a run that is the story of one step.
+/// The time range of a run that forms the story of one step.
 struct StoryPart {
     Time from = zeroTime;
-    Time passedAt = zeroTime; ///< zeroTime while the step goes on
-    Time until = zeroTime; ///< what came later is not told
+    Time passedAt = zeroTime; ///< When the step was passed; zeroTime while it is in progress.
+    Time until = zeroTime; ///< Later events are not shown.
 };
 
 class StepStoryView : public QAbstractScrollArea {
     Q_OBJECT
 
 public:
-    /// It asks `reader` whenever it is shown a part, or scrolled.
+    /// `reader` is queried on every showPart() and horizontal scroll, and must outlive the view.
     explicit StepStoryView(const lab::StoryReader& reader, QWidget* parent = nullptr);
 
-    /// The snapshot names the nodes.
+    /// Displays `part`. `snapshot` supplies the nodes and the lab's start time.
     void showPart(const StoryPart& part, const lab::Snapshot& snapshot);
     void clear();
-    /// Of its letters; else they are those of the window.
+    /// Overrides the theme's font.
     void setFontOf(const QFont& font);
 
     const TimeScale& scale() const { return m_scale; }
     const std::vector<PlacedRow>& rows() const { return m_layout.rows; }
     const std::vector<PlacedBlock>& shown() const { return m_layout.blocks; }
-    /// "00:21.4, alertmanager-2, not sent: already notified": as it is read out.
+    /// Returns the screen reader text of a block, such as "00:21.4, alertmanager-2, not sent: already notified".
     QString spoken(const PlacedBlock& one) const;
-    /// When each of its blocks began, and all that there is to say of it.
+    /// Returns the start time and full description of each block merged into `placed`.
     QString toolTipOf(const PlacedBlock& one) const;
-    /// Both in the viewport.
+    /// These return rectangles in viewport coordinates.
     QRectF boxOf(const PlacedBlock& one) const;
     QRectF nameOf(const PlacedRow& row) const;
 
@@ -64,17 +64,17 @@ protected:
     void focusOutEvent(QFocusEvent* event) override;
 
 private:
-    static constexpr qreal edge = 12; ///< left of the names
+    static constexpr qreal edge = 12;
 
     static QString rowName(const lab::StoryRow& row);
-    /// Reads the rows of the period to which it is scrolled.
+    /// Loads the rows for the visible time range from m_reader and lays them out.
     void fetch();
     void arrange();
     void followNews();
     void scrollTo(int line);
     void takeTheme();
     qreal namesWidth() const;
-    /// Where the first line would stand in the viewport.
+    /// Returns the viewport y coordinate of the first line, even if it is scrolled out of view.
     qreal linesTop() const;
     bool isInSight(int line) const;
     const PlacedBlock* at(const QPointF& position) const;
@@ -92,8 +92,8 @@ private:
 
     const lab::StoryReader& m_reader;
     StoryPart m_part;
-    lab::StoryPeriod m_period; ///< that shows the part best
-    Time m_start = zeroTime; ///< of the lab's clock
+    lab::StoryPeriod m_period; ///< The time range that shows m_part best.
+    Time m_start = zeroTime;
     std::vector<std::string> m_nodes;
     std::vector<lab::StoryRow> m_rows;
     QFont m_font;
@@ -102,7 +102,7 @@ private:
     TimeScale m_scale;
     StoryLayout m_layout;
     EventId m_chosen = 0;
-    EventId m_scrolledAt = 0; ///< the newest event when somebody scrolled up or down
+    EventId m_scrolledAt = 0; ///< Value of m_newestEvent when the user last scrolled vertically.
     EventId m_newest = 0;
 };
 

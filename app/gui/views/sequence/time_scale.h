@@ -1,6 +1,6 @@
 #pragma once
 
-// A time axis to scale, as the lanes and the story of a step have it.
+// The linear time axis shared by the sequence diagram and the step story.
 
 #include "base/time.h"
 
@@ -10,7 +10,7 @@
 
 namespace halab::app {
 
-/// The part of the run that is shown, over `left` to `right`.
+/// Maps the visible time range `from`…`to` to the x coordinates `left`…`right`.
 struct TimeScale {
     Time from = zeroTime, to = zeroTime;
     qreal left = 0, right = 1;
@@ -19,12 +19,13 @@ struct TimeScale {
     Time timeAt(qreal x) const;
 };
 
+/// A labelled tick on a time axis.
 struct RulerMark {
     qreal x = 0;
     QString text; ///< "01:45"
 };
 
-/// Round times since `start`, at least `distance` pixels apart.
+/// Returns ticks at round times since `start`, at least `distance` pixels apart.
 std::vector<RulerMark> rulerOf(const TimeScale& scale, Time start, qreal distance);
 
 } // namespace halab::app

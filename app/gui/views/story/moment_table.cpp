@@ -18,7 +18,7 @@ namespace halab::app {
 
 namespace {
 
-/// A filled dot for what was observed, a dashed ring for what was concluded.
+/// Returns a filled dot for an observed moment, or a dashed ring for a concluded one.
 QIcon markIcon(bool isObserved)
 {
     constexpr int side = 16, sharpness = 2;
@@ -61,7 +61,7 @@ QString MomentModel::line(int row) const
     return QStringList{text(Time), text(Node), text(What), kind, text(How)}.join(QStringLiteral("  "));
 }
 
-/// "alertmanager-1.log, line 214: “Notify success”"
+/// Returns a text such as "alertmanager-1.log, line 214: “Notify success”", or the reasoning if there is no log line.
 QString MomentModel::sourceOf(const explain::Moment& moment) const
 {
     if (moment.source.line == 0)
@@ -118,7 +118,7 @@ MomentTable::MomentTable(QWidget* parent)
     setModel(m_model);
     makeRowTable(*this);
     setWordWrap(true);
-    setTextElideMode(Qt::ElideMiddle); // of one long word
+    setTextElideMode(Qt::ElideMiddle); // for single words that are too long to wrap
     setVerticalScrollMode(ScrollPerPixel);
     setHorizontalScrollMode(ScrollPerPixel);
     connect(selectionModel(), &QItemSelectionModel::currentRowChanged, this,
@@ -157,14 +157,14 @@ void MomentTable::copyRow() const
         QGuiApplication::clipboard()->setText(m_model->line(currentIndex().row()));
 }
 
-/// Rows of a table that is one part of a page: all of them where there is room, a dozen at least.
+/// Requests space for 5 to 12 rows, because the table shares its page with other content.
 QSize MomentTable::sizeHint() const
 {
     constexpr int rowsMin = 5, rowsMax = 12;
     return {QTableView::sizeHint().width(), heightOf(std::clamp(m_model->rowCount(), rowsMin, rowsMax))};
 }
 
-/// In a low window the page is scrolled, and not one row at a time.
+/// Keeps several rows visible, so that a short window scrolls the page rather than a one-row table.
 QSize MomentTable::minimumSizeHint() const
 {
     constexpr int rowsMin = 3, rowsMax = 6;
@@ -181,7 +181,7 @@ void MomentTable::fitColumns()
 {
     verticalHeader()->setDefaultSectionSize(Theme::letter() + 13);
     resizeColumnsToContents();
-    // What happened gets all the room that its source does not need, and wraps where that is too little.
+    // The description gets all the width that the evidence doesn't need, and wraps if that isn't enough.
     constexpr double howShare = 0.4;
     constexpr int lettersMin = 14;
     const int least = lettersMin * Theme::letter();

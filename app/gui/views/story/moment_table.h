@@ -1,6 +1,7 @@
 #pragma once
 
-// The moments of a story as a table: the full twin of its picture, with the source of each.
+// Lists the moments of a notification story with the source of each. It is the complete text equivalent of the story's
+// diagram.
 
 #include "explain/story.h"
 
@@ -9,6 +10,7 @@
 
 namespace halab::app {
 
+/// Table model with one row for each moment of a story.
 class MomentModel : public QAbstractTableModel {
     Q_OBJECT
 
@@ -17,9 +19,9 @@ public:
 
     using QAbstractTableModel::QAbstractTableModel;
 
-    /// `folder`: of the logs, which need not be named each time.
+    /// Replaces the rows. `logFolder` is the common prefix that is stripped from the log file names.
     void show(std::vector<explain::Moment> moments, const QString& folder);
-    /// "03:14:23.000  alertmanager-2  waited …  concluded: …"
+    /// Returns a row as one line for the clipboard: "03:14:23.000 alertmanager-2 waited … concluded …".
     QString line(int row) const;
 
     int rowCount(const QModelIndex& parent = {}) const override;
@@ -41,9 +43,9 @@ public:
     explicit MomentTable(QWidget* parent = nullptr);
 
     void show(const std::vector<explain::Moment>& moments, const QString& folder);
-    /// −1: none.
+    /// Selects the row with this index; -1 clears the selection.
     void choose(int moment);
-    /// What was observed, or what was concluded, may be left out.
+    /// Shows or hides the directly observed moments and the concluded (inferred) ones.
     void setShown(bool observed, bool concluded);
     void copyRow() const;
 
@@ -52,7 +54,7 @@ public:
 
 Q_SIGNALS:
     void chosenChanged(int moment);
-    void opened(int moment); ///< by a double click, or Enter
+    void opened(int moment); ///< Emitted on a double click or Enter.
 
 protected:
     void keyPressEvent(QKeyEvent* event) override;

@@ -10,10 +10,10 @@ namespace halab::app {
 
 namespace {
 
-constexpr qreal knotRoom = 30; ///< between two things of a lane, where there is room for it
-constexpr qreal foldRoom = 92; ///< of a folded span; its middle is left out
-constexpr qreal foldRim = 0.36; ///< of it, on each side
-constexpr qreal beyond = 12; ///< where things stand that are not in view
+constexpr qreal knotRoom = 30; ///< Preferred pixels between two anchors in a lane.
+constexpr qreal foldRoom = 92; ///< Pixels for an idle period whose middle is cut out.
+constexpr qreal foldRim = 0.36; ///< Fraction of that width that stays visible on each side of the cut.
+constexpr qreal beyond = 12; ///< Pixels beyond the edge at which out-of-range times are placed.
 
 } // namespace
 
@@ -28,12 +28,12 @@ StoryAxis::StoryAxis(const std::vector<Knot>& all, Time from, Time until, qreal 
         return;
     const qreal room = right - left;
     const qreal needed = place(knots, knotRoom, 0);
-    if (needed >= room) { // more than fits: all of it closer
+    if (needed >= room) { // too wide: compress everything
         place(knots, knotRoom, 0);
         for (auto& point : m_points)
             point.x *= room / needed;
     } else {
-        // The most room for a second with which the last one is still in view.
+        // Bisect for the largest scale at which the last anchor is still visible.
         qreal low = 0, high = room * 1000;
         for (int i = 0; i < 60; ++i) {
             const qreal middle = (low + high) / 2;
@@ -46,7 +46,7 @@ StoryAxis::StoryAxis(const std::vector<Knot>& all, Time from, Time until, qreal 
     fold();
 }
 
-/// Between two things that lie far apart half a second is left at each end.
+/// Cuts the middle out of each long idle period, keeping half a second at each end.
 void StoryAxis::fold()
 {
     static constexpr Duration rim = std::chrono::milliseconds{500};
@@ -68,7 +68,7 @@ void StoryAxis::fold()
 qreal StoryAxis::place(const std::vector<Knot>& knots, qreal apart, qreal aSecond)
 {
     m_points.clear();
-    std::map<int, qreal> last; // by lane
+    std::map<int, qreal> last;
     for (auto knot = knots.begin(); knot != knots.end();) {
         const auto next = std::find_if(knot, knots.end(), [&](const Knot& other) { return other.at != knot->at; });
         qreal x = 0;

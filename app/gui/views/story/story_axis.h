@@ -1,7 +1,7 @@
 #pragma once
 
-// Time from left to right. What one member did within a thousandth of a second stands apart, and quiet spans are
-// folded, so that a wait of an hour leaves room for what happened at its ends.
+// The non-linear time axis of a notification story. It spreads out events of one member that are only milliseconds
+// apart and folds idle periods, so that an hour's wait leaves space for the events at its ends.
 
 #include "base/time.h"
 
@@ -14,26 +14,26 @@ namespace halab::app {
 
 class StoryAxis {
 public:
-    /// Something that needs room of its own in its lane.
+    /// A point in time that needs its own horizontal space in a lane.
     struct Knot {
         Time at = zeroTime;
         int lane = 0;
     };
-    /// A quiet span that is left out.
+    /// An idle period that is cut out of the axis.
     struct Fold {
         qreal left = 0, right = 0;
-        Duration span{}; ///< what is not there
+        Duration span{};
     };
 
     StoryAxis() = default;
-    /// `knots` in order of time; those before `from` and after `until` are left out.
+    /// Fits the anchors between `from` and `until` into `left`…`right`. `allAnchors` must be sorted by time.
     StoryAxis(const std::vector<Knot>& all, Time from, Time until, qreal left, qreal right);
 
-    qreal xOf(Time at) const; ///< of times outside: at the rim, or just beyond it
+    qreal xOf(Time at) const; ///< Times out of range map to just beyond the edge.
     Time timeAt(qreal x) const;
     const std::vector<Fold>& folds() const { return m_folds; }
 
-    /// Longer spans without a knot are folded.
+    /// Longer periods without an anchor are folded.
     static constexpr Duration quietMax = std::chrono::seconds{3};
 
 private:
@@ -42,11 +42,11 @@ private:
         qreal x = 0;
     };
 
-    /// Places all knots from 0 on; returns how far they reach.
+    /// Fills m_points, starting at x = 0. Returns the x coordinate of the last anchor.
     qreal place(const std::vector<Knot>& knots, qreal apart, qreal aSecond);
     void fold();
 
-    std::vector<Point> m_points; ///< a time each, in order
+    std::vector<Point> m_points; ///< The piecewise linear mapping from time to x, sorted by time.
     std::vector<Fold> m_folds;
     qreal m_left = 0, m_right = 0;
 };

@@ -18,7 +18,7 @@ namespace halab::app {
 
 namespace {
 
-constexpr qreal dragMin = 6; ///< pixels; less is a click
+constexpr qreal dragMin = 6; ///< In pixels. A shorter movement counts as a click.
 
 } // namespace
 
@@ -77,7 +77,7 @@ void StoryLanes::zoomTo(Time from, Time until)
     const auto inView =
         std::ranges::count_if(knots, [&](const StoryAxis::Knot& knot) { return knot.at >= from && knot.at <= until; });
     if (inView < 2)
-        return; // nothing to see there
+        return; // too few anchors to span an axis
     m_before.emplace_back(m_from, m_until);
     m_from = std::max(from, m_first);
     m_until = std::min(until, m_last);
@@ -92,7 +92,7 @@ void StoryLanes::zoomOut()
     arrange();
 }
 
-/// Around the chosen mark, or the middle: half of what is seen, or what was seen before that.
+/// Zooms in to half the width around the selected mark or the centre, or zooms out to the previous range.
 void StoryLanes::zoomAround(bool closer)
 {
     const auto& axis = m_picture.axis();
@@ -117,7 +117,7 @@ void StoryLanes::arrange()
     qreal widest = 0;
     for (const auto& lane : m_picture.lanes())
         widest = std::max(widest, names.horizontalAdvance(shownLine(lane.name)));
-    constexpr qreal nameShare = 0.24; // of the width, at most
+    constexpr qreal nameShare = 0.24;
     m_sizes.left = std::min(widest, width() * nameShare) + letter * 4.5;
     m_sizes.right = std::max(width() - letter * 3, m_sizes.left + letter);
     m_sizes.top = letter * 2.4;
@@ -154,7 +154,7 @@ const RunMarkPlace* StoryLanes::markAt(const QPointF& position) const
     return nearest;
 }
 
-/// The exact time, and how far it is from the chosen mark.
+/// Returns the moment's exact time, its description and its offset from the selected mark.
 QString StoryLanes::tipOf(int moment) const
 {
     const auto& one = m_story.moments[std::size_t(moment)];
@@ -219,7 +219,7 @@ void StoryLanes::mouseReleaseEvent(QMouseEvent* event)
 
 void StoryLanes::mouseDoubleClickEvent(QMouseEvent*) { zoomOut(); }
 
-/// To the next mark that is shown.
+/// Selects the next or previous mark that isn't filtered out.
 void StoryLanes::step(int by)
 {
     for (int i = m_chosen < 0 && by < 0 ? int(m_story.moments.size()) - 1 : m_chosen + by;

@@ -1,7 +1,9 @@
 #pragma once
 
-// The picture of a story. Mouse: a click on a mark chooses it, a drag zooms, a double click shows all again. Keys: left
-// and right go from mark to mark, + and − zoom, Home and End go to the ends.
+// The widget that draws a notification story with one lane per Alertmanager.
+//
+// Mouse: a click selects a mark, a drag zooms in, and a double click resets the zoom. Keyboard: Left and Right move
+// between marks, + and − zoom, Home and End select the first and last mark.
 
 #include "gui/views/story/story_picture.h"
 
@@ -19,14 +21,14 @@ class StoryLanes : public QWidget {
 public:
     explicit StoryLanes(QWidget* parent = nullptr);
 
-    /// `members`: those that have a line also where they did nothing.
+    /// Displays `story`. `members` get a lane even if they did nothing.
     void show(const explain::Story& story, const std::vector<std::string>& members);
-    /// −1: none.
+    /// Selects the moment with this index; -1 clears the selection.
     void choose(int moment);
     int chosen() const { return m_chosen; }
-    /// What was observed, or what was concluded, may be left out.
+    /// Shows or hides the directly observed elements and the concluded (inferred) ones.
     void setShown(bool observed, bool concluded);
-    /// To these times; the whole story with zoomOut().
+    /// Zooms to a time range. Does nothing if it contains fewer than two anchors.
     void zoomTo(Time from, Time until);
     void zoomOut();
     bool isZoomed() const { return m_from > m_first || m_until < m_last; }
@@ -36,7 +38,7 @@ public:
     QSize minimumSizeHint() const override;
 
 Q_SIGNALS:
-    void chosenChanged(int moment); ///< by mouse or keyboard
+    void chosenChanged(int moment); ///< Emitted only for selections made by mouse or keyboard.
     void copyWanted();
 
 protected:
@@ -68,9 +70,9 @@ private:
     explain::Story m_story;
     StoryPicture m_picture;
     StorySizes m_sizes;
-    Time m_first = zeroTime, m_last = zeroTime; ///< of the story
-    std::vector<std::pair<Time, Time>> m_before; ///< wider views, to go back to
-    Time m_from = zeroTime, m_until = zeroTime; ///< what is shown
+    Time m_first = zeroTime, m_last = zeroTime;
+    std::vector<std::pair<Time, Time>> m_before; ///< Earlier time ranges, restored when zooming out.
+    Time m_from = zeroTime, m_until = zeroTime;
     int m_chosen = -1;
     bool m_showsObserved = true, m_showsConcluded = true;
     std::optional<qreal> m_dragFrom;

@@ -40,12 +40,12 @@ using explain::Account;
 using explain::Explanation;
 using explain::Story;
 
-constexpr std::size_t groupsMax = 500; ///< that can be chosen; questions come first
+constexpr std::size_t groupsMax = 500; ///< Limit of the group selector. Stories that need an explanation come first.
 constexpr std::size_t troublesShownMax = 20;
 
 QString wordsOf(const std::string& text) { return QString::fromStdString(text); }
 
-/// `{job="app"} → team`
+/// Returns a label such as `{job="app"} → team`.
 QString groupName(const Story& story)
 {
     const auto labels = shownLine(explain::readGroupKey(story.target.group).labels);
@@ -67,7 +67,7 @@ QString titleOf(const Story& story)
                       : StoryPage::tr("Why did %1 notifications come?").arg(count);
 }
 
-/// What an explanation is about, in the list of them.
+/// Returns the entry for `explanation` in the notification selector.
 QString choiceOf(const Story& story, const Explanation& explanation)
 {
     const auto& messages = story.messages;
@@ -78,7 +78,7 @@ QString choiceOf(const Story& story, const Explanation& explanation)
                                                  : StoryPage::tr("failed attempts");
     const auto at = explanation.about.back().message->cameAt();
     const auto later = wordsOf(formatHumanDuration(at - explanation.about.front().message->cameAt()));
-    if (explanation.message == 0) // it follows one of another story
+    if (explanation.message == 0) // the preceding notification belongs to another story
         return StoryPage::tr("2, %1 apart").arg(later);
     const auto text = StoryPage::tr("%1, %2 later, %3")
                           .arg(wordsOf(explain::ordinalWords(explanation.message + 1)), later,
@@ -88,7 +88,7 @@ QString choiceOf(const Story& story, const Explanation& explanation)
     return explanation.ruling.isExpected ? text : StoryPage::tr("%1 (unexpected)").arg(text);
 }
 
-/// Where nothing has to be explained.
+/// Builds the text for a story that needs no diagnosis because only one notification is known.
 Explanation toldOnce(const Story& story)
 {
     Explanation out;
@@ -108,7 +108,7 @@ Explanation toldOnce(const Story& story)
     return out;
 }
 
-/// The folder that all of them lie in, with its last /.
+/// Returns the deepest folder that contains all `files`, with a trailing slash.
 QString commonFolder(const std::vector<std::string>& files)
 {
     QString out;
@@ -143,7 +143,8 @@ void StoryPage::readFiles(const QStringList& paths)
         names.push_back(path.toStdString());
     say(tr("Reading the files of your Alertmanagers…"), true);
     m_isReading = true;
-    // Logs of a day take seconds. The disk is the machine's, and is given back to this thread.
+    // A day of logs takes seconds to read. `machine` provides the disk, and is passed back to be destroyed on this
+    // thread.
     workAside([this, alive = std::weak_ptr(m_alive), generation = ++m_generation, wanted, names,
                   machine = std::shared_ptr<MachineHost>(makeMachineHost())]() mutable {
         auto record = explain::readFiles(machine->host().disk(), names);
@@ -166,7 +167,7 @@ void StoryPage::readFiles(const QStringList& paths)
     });
 }
 
-/// What was read before stays.
+/// Any previously loaded report stays visible.
 void StoryPage::refuse(const QString& error)
 {
     if (m_account.stories.empty()) {
@@ -211,7 +212,7 @@ void StoryPage::take(Account account)
                                  "see here what happened.")
                             : tr("These files contain no notification and no flush of a group of alerts."),
             false);
-    // Who waited here goes on in the picture; who types elsewhere keeps the focus.
+    // Move the focus to the diagram only if the user was waiting on this page, not typing elsewhere.
     const auto* focus = QApplication::focusWidget();
     const bool hasWaited = isVisible() && m_stack->currentWidget() != m_scroll && (!focus || isAncestorOf(focus));
     m_stack->setCurrentWidget(m_scroll);
@@ -236,7 +237,7 @@ void StoryPage::showStoryOf(const QString& group, const QString& receiver, const
 {
     const auto key = group.toStdString();
     const auto at = parseRfc3339(received.toStdString());
-    // Each integration of a receiver has a story: the one is meant that has the notification.
+    // Each integration of a receiver has its own story. Pick the one that contains the notification.
     const auto distance = [&](const Story& story) {
         auto out = Duration::max();
         if (shownLine(story.target.receiver) != receiver)
@@ -304,14 +305,14 @@ void StoryPage::showMoments()
     for (auto* chip : {m_observed, m_concluded})
         chip->setVisible(concluded > 0 || !m_isLive);
     showKinds();
-    // What the answer is built on.
+    // Preselect the notification log check, on which the answer is based.
     const auto looked = std::ranges::find(moments, explain::What::Looked, &explain::Moment::kind);
     const int chosen = looked == moments.end() ? -1 : int(looked - moments.begin());
     m_moments->choose(chosen);
     showMoment(chosen);
 }
 
-/// Clocks that were put right, and lines that do not say whose they are.
+/// Returns notes about corrected clock skew and about log lines that don't name their Alertmanager.
 QString StoryPage::clocksTold() const
 {
     QString out;
@@ -421,7 +422,7 @@ void StoryPage::showMoment(int moment)
                                         : tr("Concluded: %1").arg(shownText(moments[std::size_t(moment)].how)));
 }
 
-/// As it stands in the log, if that is still there.
+/// Returns the original log line, or an error message if the file can no longer be read.
 QString StoryPage::lineOf(const explain::Source& source) const
 {
     constexpr std::size_t shownMax = 1500;
@@ -441,7 +442,7 @@ void StoryPage::openMoment(int moment)
     const auto& moments = m_shown.moments;
     if (moment >= int(moments.size()))
         return;
-    // What was concluded has no event of its own: the one before it is the place.
+    // A concluded moment has no event of its own, so use the nearest earlier one.
     while (moment >= 0 && moments[std::size_t(moment)].source.event == 0)
         --moment;
     if (moment >= 0)

@@ -1,7 +1,8 @@
 #pragma once
 
-// "Why did two notifications come?": the sentence that explains it, the line of time that it is built on, and the
-// source of each mark. From logs and snapshots of any Alertmanagers, or from the events of nodes that run here.
+// The page that answers "Why did two notifications come?" with an explanation, the timeline it is based on, and the
+// source of each mark. It analyzes the logs and snapshots of external Alertmanagers, or the events of the lab's own
+// nodes.
 
 #include "analysis/cluster/cluster.h"
 #include "explain/story.h"
@@ -39,32 +40,35 @@ class StoryPage : public QWidget {
 public:
     explicit StoryPage(QWidget* parent = nullptr);
 
-    /// Logs, snapshots, or folders with them; they are read beside the window's thread.
+    /// Reads and analyzes logs, snapshots or folders that contain them, on a worker thread.
     void readFiles(const QStringList& paths);
-    /// A dialog for them, or for more of them; filesChosen follows if there are some.
+    /// Opens a file dialog and reads the selection; with `append`, in addition to the current files. Emits
+    /// filesChosen() unless cancelled.
     void chooseFiles(bool more = false);
-    /// Of nodes that run here; a copy.
+    /// Analyzes the trace events of the lab's own nodes.
     void readEvents(std::vector<Event> events);
-    /// The story of a group at a receiver, and in it the notification that was received then (RFC 3339), if a time is
-    /// given. Nothing changes where there is no such story.
+    /// Selects the story of `group` at `receiver`. If `received` (RFC 3339) is given, also selects the notification
+    /// received at that time. Does nothing if there is no such story.
     void showStoryOf(const QString& group, const QString& receiver, const QString& received = {});
+    /// Focuses the diagram, or the file button if there is no story.
     void focusFirst();
-    /// What is shown, with its sources.
+    /// Returns the displayed story and its sources as plain text.
     QString text() const;
 
     bool isReading() const { return m_isReading; }
     const explain::Account& account() const { return m_account; }
-    /// The story with the chosen explanation alone, and the moments that are drawn.
+    /// Returns the story reduced to the selected explanation and the moments that are drawn.
     const explain::Story& shown() const { return m_shown; }
     StoryLanes* lanes() const { return m_lanes; }
     MomentTable* moments() const { return m_moments; }
 
 Q_SIGNALS:
-    void filesChosen(); ///< and are read now
+    void filesChosen(); ///< Emitted once reading of the chosen files has started.
     void backWanted();
     void themeWanted();
-    void eventWanted(halab::EventId event); ///< the lab is to show it
-    /// A cluster in which it happens again, or does not; the alert has these labels.
+    void eventWanted(halab::EventId event); ///< Asks the lab to show `event`.
+    /// Requests a cluster that replays the incident with the original or an improved peer wait. `labels` are the
+    /// alert's labels.
     void playWanted(const halab::deploy::PlayedMessage& message, const std::map<std::string, std::string>& labels);
 
 protected:
@@ -83,13 +87,13 @@ private:
     void take(explain::Account account);
     void refuse(const QString& error);
     QString clocksTold() const;
-    /// In the place of a story: what is being done, or why there is none.
+    /// Shows a progress or error message instead of a story.
     void say(const QString& text, bool isBusy);
     void fillGroups();
     void showStory();
     void showExplanation();
     void showMoments();
-    void play(const QString& how); ///< "playBetter", or "playAgain"
+    void play(const QString& how); ///< `actionId` is "playBetter" (improved peer wait) or "playAgain" (unchanged).
     void showMoment(int moment);
     QString lineOf(const explain::Source& source) const;
     void openMoment(int moment);
@@ -101,15 +105,16 @@ private:
     explain::Account m_account;
     explain::Story m_shown;
     QStringList m_paths;
-    bool m_isReading = false, m_isLive = false; ///< live: of nodes that run here
-    std::shared_ptr<char> m_alive = std::make_shared<char>(0); ///< gone with this page
-    quint64 m_generation = 0; ///< of what is read: what was asked for before may come late
+    bool m_isReading = false, m_isLive = false;
+    /// Lets worker callbacks detect that this page has been destroyed.
+    std::shared_ptr<char> m_alive = std::make_shared<char>(0);
+    quint64 m_generation = 0; ///< Incremented for each read, so that late results of earlier reads are ignored.
 
     QToolButton* m_back = nullptr;
     ElidedLabel* m_title = nullptr;
     QWidget* m_choice = nullptr;
     QBoxLayout* m_topRow = nullptr;
-    QFrame* m_secondBar = nullptr; ///< for the choice, in a small window
+    QFrame* m_secondBar = nullptr; ///< Holds m_selectors in a narrow window.
     QComboBox* m_groups = nullptr;
     QComboBox* m_messages = nullptr;
     QPushButton* m_copy = nullptr;
@@ -122,7 +127,7 @@ private:
     QPushButton* m_noteFiles = nullptr;
     WrapLabel* m_answer = nullptr;
     WrapLabel* m_because = nullptr;
-    QLabel* m_about = nullptr; ///< "One group, two Alertmanagers"
+    QLabel* m_about = nullptr; ///< For example, "One group, two Alertmanagers".
     ElidedLabel* m_date = nullptr;
     QToolButton* m_observed = nullptr;
     QToolButton* m_concluded = nullptr;
@@ -130,10 +135,11 @@ private:
     ElidedLabel* m_files = nullptr;
     QPushButton* m_addFile = nullptr;
     MomentTable* m_moments = nullptr;
-    WrapLabel* m_line = nullptr; ///< of the log, as it stands there
+    WrapLabel* m_line = nullptr; ///< Shows the original log line of the selected moment.
     QBoxLayout* m_lower = nullptr;
-    QList<CardWidget*> m_side; ///< advice; what it was not; what is not known; other problems
+    QList<CardWidget*> m_side; ///< In order: advice, ruled-out causes, unknowns, other problems.
     ElidedLabel* m_counts = nullptr;
+    /// States that the lab is paused, or that files are only read and never sent anywhere.
     ElidedLabel* m_promise = nullptr;
 };
 

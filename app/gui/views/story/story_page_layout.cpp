@@ -1,4 +1,4 @@
-// What stands where on the page of a story, in large and in small windows.
+// Creates the widgets of StoryPage and adapts their layout to the window's width.
 
 #include "gui/kit/theme/shapes.h"
 #include "gui/kit/theme/theme.h"
@@ -27,7 +27,8 @@ namespace halab::app {
 
 namespace {
 
-/// In letters: a narrower window has the cards one below the other, and its choices in a line of their own.
+/// Window widths in font heights. Below the first, the cards are stacked. Below the second, the selectors move to their
+/// own row.
 constexpr int wideFrom = 88, choiceFrom = 96;
 
 QFrame* makeCard(QWidget* parent, const char* look = "true")
@@ -37,7 +38,7 @@ QFrame* makeCard(QWidget* parent, const char* look = "true")
     return card;
 }
 
-/// Filled or hatched, as the marks are.
+/// Returns a filled icon for "observed" or a hatched one for "concluded", matching the diagram.
 QIcon kindIcon(bool isObserved)
 {
     constexpr int side = 16, sharpness = 2;
@@ -273,7 +274,7 @@ QWidget* StoryPage::makeSideCards(QWidget* parent)
     return side;
 }
 
-/// What is being done, or why there is nothing to see; and the way on.
+/// Creates the page shown instead of a story: a spinner, a message and a button for choosing files.
 QWidget* StoryPage::makeNote()
 {
     m_note = new QWidget(m_stack);

@@ -1,4 +1,4 @@
-// How a story is drawn: what was observed is filled, what was concluded is hatched and has a dashed rim.
+// The painting code of StoryLanes. Observed elements are filled; concluded ones are hatched and have a dashed outline.
 
 #include "gui/kit/theme/shapes.h"
 #include "gui/kit/theme/theme.h"
@@ -17,7 +17,7 @@ using explain::What;
 
 constexpr qreal corner = 5;
 
-/// Lines that say "concluded" where there is no room for the word.
+/// Fills `box` with diagonal lines, which mark it as concluded without needing a label.
 void hatch(QPainter& painter, const QRectF& box, const QColor& color)
 {
     constexpr qreal step = 6;
@@ -231,7 +231,7 @@ void StoryLanes::paintMark(QPainter& painter, const RunMarkPlace& mark) const
         break;
     case What::Sent:
     case What::Unconfirmed:
-        if (moment.isOpen || moment.kind == What::Unconfirmed) { // no answer, no check mark
+        if (moment.isOpen || moment.kind == What::Unconfirmed) { // no check mark without a response
             painter.setBrush(colors.panel);
             painter.setPen(QPen(colors.notification, 1.8));
             painter.drawEllipse(mark.at, r * 0.8, r * 0.8);

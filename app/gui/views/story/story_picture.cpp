@@ -28,7 +28,7 @@ struct MarkWords {
     bool isBelow = false;
 };
 
-/// What stands beside a mark; most explain themselves by their bar.
+/// Returns the caption beside a moment's mark. It is empty for moments that their bar already explains.
 MarkWords wordsOf(const Moment& moment)
 {
     switch (moment.kind) {
@@ -63,7 +63,7 @@ MarkWords wordsOf(const Moment& moment)
     }
 }
 
-/// Of what matters most first: it gets its words where there is little room.
+/// Returns the order in which marks get a label if space is short. Lower values come first.
 int rankOf(What kind)
 {
     static constexpr std::array order{What::Looked, What::GaveUp, What::AttemptFailed, What::KeptSilent,
@@ -116,7 +116,8 @@ int StoryPicture::laneOf(const std::string& member) const
 
 qreal StoryPicture::height(const StorySizes& sizes) const
 {
-    const qreal belowLast = sizes.bar / 2 + 6 + QFontMetricsF(sizes.font).height(); // "first message"
+    // space for the label "first notification"
+    const qreal belowLast = sizes.bar / 2 + 6 + QFontMetricsF(sizes.font).height();
     return sizes.top + sizes.pitch * (qreal(m_lanes.size()) - 0.48) + std::max(sizes.pitch * 0.4, belowLast);
 }
 
@@ -152,7 +153,7 @@ void StoryPicture::placeRuler(const StorySizes& sizes)
         if (x < sizes.left || x > sizes.right)
             continue;
         auto text = QString::fromStdString(explain::clockWords(knot.at)); // 03:14:12.129
-        text.chop(2); // a tenth of a second is enough to find one's way
+        text.chop(2); // tenths of a second are precise enough for the ruler
         const QRectF box(x - metrics.horizontalAdvance(text) / 2, 0, metrics.horizontalAdvance(text), sizes.top - 8);
         if (box.left() < free)
             continue;
@@ -161,7 +162,7 @@ void StoryPicture::placeRuler(const StorySizes& sizes)
     }
 }
 
-/// Their words stand upright on the receiver's line, as far down as they fit.
+/// Fold labels are vertical and centred on the receiver's lane, or moved up as needed to fit.
 void StoryPicture::placeFolds(const StorySizes& sizes)
 {
     const QFontMetricsF metrics(sizes.font);
@@ -200,7 +201,7 @@ void StoryPicture::placeBars(const StorySizes& sizes)
     }
 }
 
-/// Beside folds, whose middle is not there, and beside the marks of other things that happened meanwhile.
+/// Returns the part of `box` that is clear of folds and of the member's marks.
 QRectF StoryPicture::freePart(const QRectF& box, const std::string& member, const StorySizes& sizes) const
 {
     auto out = box.adjusted(sizes.mark / 2, 0, -sizes.mark / 2, 0);
@@ -220,7 +221,7 @@ QRectF StoryPicture::freePart(const QRectF& box, const std::string& member, cons
     return out;
 }
 
-/// How much later the entry came that would have kept a member silent.
+/// Places the arrow that shows how late the log entry arrived that would have prevented a duplicate.
 void StoryPicture::placeLate(const StorySizes& sizes)
 {
     const auto looked = std::ranges::find(m_story.moments, What::Looked, &explain::Moment::kind);
@@ -249,7 +250,7 @@ void StoryPicture::placeMarks(const StorySizes& sizes, Time from, Time until)
         if (message.isOnlyKept || message.at < from || message.at > until || x < sizes.left || x > sizes.right)
             continue;
         const bool isAtOnce = !m_ways.empty() && m_ways.back().line.x1() == x;
-        const qreal end = isAtOnce ? m_ways.back().line.x2() + sizes.mark * 1.6 : x; // beside the other one
+        const qreal end = isAtOnce ? m_ways.back().line.x2() + sizes.mark * 1.6 : x; // beside the previous notification
         m_ways.push_back({.line = {x, m_lanes[std::size_t(laneOf(message.member))].y, end, receiverY},
             .isEntry = false,
             .isResolved = message.isOver});
@@ -302,10 +303,10 @@ void StoryPicture::label(const StorySizes& sizes, const QPointF& at, StoryLabel 
         return other.text == label.text && other.box.intersects(around);
     };
     if (std::ranges::any_of(m_labels, isTheSame))
-        return; // two groups did the same at once
+        return; // two groups had the same event at the same time
     for (const bool below : {isBelow, !isBelow}) {
         const qreal y = below ? at.y() + away : at.y() - away - height;
-        // In the middle if it can be; else beside.
+        // Try centred first, then to the right and to the left.
         for (const qreal shift : {0.5, 0.0, 1.0}) {
             const QRectF box(at.x() - width * shift, y, width, height);
             if (box.left() < sizes.left - sizes.mark || box.right() > sizes.right + sizes.mark || !isFree(box))

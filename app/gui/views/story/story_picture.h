@@ -1,7 +1,7 @@
 #pragma once
 
-// A story of notifications as a picture: a line a member, what it did as marks, what it was at as bars, and the
-// messages on the receiver's line. Pure geometry, by which it is painted and clicked.
+// Computes the geometry of a notification story's diagram, for painting and hit testing. Each member has a lane with
+// its events as marks and its activities as bars. Notifications end on the receiver's lane.
 
 #include "explain/story.h"
 #include "gui/views/story/story_axis.h"
@@ -15,60 +15,64 @@
 
 namespace halab::app {
 
-/// What a member was at between two moments.
+/// What a cluster member was doing between two moments.
 struct Stretch {
     enum class Doing { Gathers, Waits, Retries, Tells, Sleeps };
 
     std::string member;
     Time from = zeroTime, until = zeroTime;
     Doing doing = Doing::Gathers;
-    bool isObserved = false; ///< nodes that run here tell it; from logs it is concluded
-    QString text, brief; ///< in the bar, where there is room
+    bool isObserved = false; ///< True if it was reported directly, as lab nodes do; false if it was inferred from logs.
+    QString text, brief; ///< Labels for the bar; the longer one is used if it fits.
 
-    static QString meaning(Doing doing); ///< the name of its colour
+    static QString meaning(Doing doing); ///< Returns the name of a semantic theme colour.
 };
 
-/// In order of time for each member.
+/// Derives the members' activities from the moments of `story`, in time order for each member.
 std::vector<Stretch> stretchesOf(const explain::Story& story);
 
+/// The horizontal line of one Alertmanager or of the receiver.
 struct StoryLane {
-    std::string name; ///< empty: an Alertmanager whose log is not at hand
+    std::string name; ///< Empty if unknown, as for an Alertmanager whose log is not available.
     bool isReceiver = false;
+    /// The Alertmanager's position in the cluster; -1 if unknown.
     int position = -1;
     qreal y = 0;
 };
 
-/// Words beside a mark, where there was room.
+/// A positioned text in the diagram.
 struct StoryLabel {
     QString text;
     QRectF box{};
     QString meaning{};
-    bool isObserved = true; ///< as what it speaks of
+    bool isObserved = true; ///< Whether the labelled element was observed rather than concluded.
 };
 
+/// The position of one moment's mark.
 struct RunMarkPlace {
-    int moment = 0; ///< of the story
+    int moment = 0; ///< Index into the story's moments.
     int lane = 0;
     QPointF at;
 };
 
+/// The bar that represents a MemberActivity.
 struct StoryBar {
     int stretch = 0;
     QRectF box;
-    QRectF free; ///< the widest part of it in which nothing else stands
-    QString text; ///< there, as much as there is room for
+    QRectF free; ///< The widest part of `box` that no mark or fold covers.
+    QString text; ///< The longest label that fits into textBox; may be empty.
 };
 
-/// A message on its way to the receiver, or a log entry to another member.
+/// The line of a notification sent to the receiver, or of a log entry gossiped to another member.
 struct StoryWay {
     QLineF line;
-    bool isEntry = false; ///< of a notification log
+    bool isEntry = false; ///< True for a notification log entry, false for a notification.
     bool isResolved = false;
 };
 
 struct StorySizes {
-    qreal left = 150, right = 900; ///< where time begins and ends
-    qreal top = 34; ///< the ruler
+    qreal left = 150, right = 900; ///< X coordinates of the ends of the time axis.
+    qreal top = 34;
     qreal pitch = 92, bar = 22, mark = 17;
     QFont font;
 };
@@ -78,7 +82,7 @@ public:
     StoryPicture() = default;
     explicit StoryPicture(const explain::Story& story, const std::vector<std::string>& members);
 
-    /// Puts everything into its place; `from` to `until` is shown.
+    /// Positions all elements for the visible time range `from`…`until`.
     void arrange(const StorySizes& sizes, Time from, Time until);
 
     const std::vector<StoryLane>& lanes() const { return m_lanes; }
@@ -88,9 +92,11 @@ public:
     const std::vector<StoryWay>& ways() const { return m_ways; }
     const std::vector<StoryLabel>& labels() const { return m_labels; }
     const std::vector<StoryLabel>& ruler() const { return m_ruler; }
-    const std::vector<StoryLabel>& folds() const { return m_folds; } ///< how much is left out there
+    /// Returns labels that state how much time each fold omits.
+    const std::vector<StoryLabel>& folds() const { return m_folds; }
     const StoryAxis& axis() const { return m_axis; }
-    /// From the look into the log to the entry that came too late; null: there is none.
+    /// Returns the arrow from a member's notification log check to the entry that arrived too late, or a null line if
+    /// there is none.
     const QLineF& late() const { return m_late; }
     const QString& lateText() const { return m_lateText; }
     const std::vector<StoryAxis::Knot>& knots() const { return m_knots; }
@@ -105,13 +111,13 @@ private:
     void placeFolds(const StorySizes& sizes);
     void placeRuler(const StorySizes& sizes);
     void placeLate(const StorySizes& sizes);
-    /// Above or below, where nothing else stands; else not at all.
+    /// Places a label in free space above or below `at`, or drops it if there is none.
     void label(const StorySizes& sizes, const QPointF& at, StoryLabel label, bool isBelow);
     bool isFree(const QRectF& box) const;
 
     explain::Story m_story;
     std::vector<Stretch> m_stretches;
-    std::vector<StoryLane> m_lanes; ///< by position, the receiver last
+    std::vector<StoryLane> m_lanes; ///< Sorted by cluster position, with the receiver last.
     std::vector<StoryAxis::Knot> m_knots;
     StoryAxis m_axis;
     std::vector<RunMarkPlace> m_marks;

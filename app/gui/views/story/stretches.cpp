@@ -1,4 +1,4 @@
-// What members were at between two moments of a story.
+// Derives what each cluster member was doing between the moments of a story.
 
 #include "base/human_duration.h"
 #include "explain/words.h"
@@ -19,7 +19,7 @@ namespace {
 using explain::Moment;
 using explain::What;
 
-constexpr Duration shortest = std::chrono::milliseconds{100}; ///< less is no wait
+constexpr Duration shortest = std::chrono::milliseconds{100}; ///< Shorter intervals are not shown as waits.
 
 struct StretchText {
     Q_DECLARE_TR_FUNCTIONS(Story)
@@ -27,11 +27,11 @@ struct StretchText {
 
 QString spanOf(Time from, Time until) { return QString::fromStdString(formatHumanDuration(until - from)); }
 
-/// What a member did since its last flush.
+/// A member's progress through the notification pipeline since its last flush.
 struct Progress {
     std::optional<Time> flushed, looked;
-    std::optional<Time> failing; ///< since its first attempt, which failed
-    std::optional<std::size_t> wait; ///< of the stretches: one that is known before it is over
+    std::optional<Time> failing; ///< Start of the first failed attempt.
+    std::optional<std::size_t> wait; ///< Index of a peer wait that was added in advance and may still be cut short.
 };
 
 class StretchReader {
@@ -43,7 +43,7 @@ public:
         for (const auto& moment : story.moments)
             take(moment);
         std::for_each(story.moments.rbegin(), story.moments.rend(), [this](const Moment& moment) {
-            endRetries(moment, moment.at); // that go on
+            endRetries(moment, moment.at); // close retries that are still in progress
         });
     }
 
@@ -71,7 +71,8 @@ private:
         add(moment, from, until, Stretch::Doing::Waits, StretchText::tr("waits for its turn: %1").arg(span), span);
     }
 
-    /// Logs do not tell of a wait. It is the time from the flush to the first attempt, except at position 0.
+    /// Infers a peer wait, which logs don't record: it lasts from the flush to the first attempt. Position 0 doesn't
+    /// wait.
     void concludeWait(const Moment& moment, Time until)
     {
         const auto& now = m_members[moment.member];
@@ -88,7 +89,7 @@ private:
                 StretchText::tr("tries again for %1").arg(spanOf(*since, until)), StretchText::tr("tries again"));
     }
 
-    /// A reload, a stop or a kill ends what the member was at.
+    /// Ends the member's current activity after it gave up (as on a reload), stopped or was killed.
     void cutShort(const Moment& moment)
     {
         endRetries(moment, moment.at);
@@ -114,7 +115,7 @@ private:
                     spanOf(moment.at - took, moment.at));
             now = {.flushed = moment.at, .looked = {}, .failing = {}, .wait = {}};
             break;
-        case What::Waited: // it begins here
+        case What::Waited: // marks the start of the wait
             if (took > Duration{})
                 now.wait = stretches.size();
             addWait(moment, moment.at, moment.at + took);
@@ -146,7 +147,7 @@ private:
 
     void sent(const Moment& moment, Progress& now)
     {
-        // Without its duration, only a first attempt is known to have begun with the member's turn.
+        // Without a duration, the start is known only for a first attempt: it began when the peer wait ended.
         auto began = moment.at - moment.took.value_or(Duration{});
         if (!moment.took && moment.attempt == 1)
             began = now.looked.value_or(now.flushed.value_or(moment.at));

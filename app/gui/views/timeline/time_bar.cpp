@@ -19,18 +19,19 @@ namespace halab::app {
 
 namespace {
 
-constexpr qreal barMargin = 10; ///< room for the handle at both ends
+constexpr qreal barMargin = 10; ///< Space for the handle at both ends, in pixels.
 constexpr qreal handleSize = 16;
 constexpr qreal markSize = 11;
 constexpr qreal snapDistance = 6;
-constexpr qreal markDistance = 13; ///< closer ones are drawn as one
-/// Who drags does not want every moment read out: it is said once the handle rests.
+constexpr qreal markDistance = 13; ///< Marks closer than this many pixels are drawn as one.
+/// The position is announced only after the handle has rested this long, so that dragging doesn't flood a screen
+/// reader.
 constexpr int announceAfterMs = 500;
 constexpr auto tenth = std::chrono::milliseconds{100};
 
 QFont barFont() { return Theme::font(0.85); }
 
-/// Speaks of a time instead of a number.
+/// Exposes TimeBar as a slider whose value is a time description instead of a number.
 class TimeBarAccessible : public QAccessibleWidget {
 public:
     explicit TimeBarAccessible(TimeBar* bar)
@@ -144,7 +145,7 @@ void TimeBar::dragTo(qreal x)
     for (const auto& mark : m_marks)
         if (std::abs(xOf(mark.at) - x) <= (nearest ? std::abs(xOf(nearest->at) - x) : snapDistance))
             nearest = &mark;
-    if (x >= width() - barMargin) // the very end is now, whatever happened just before
+    if (x >= width() - barMargin) // the far end always goes live, even if a mark is nearby
         return m_playhead.goLive();
     nearest ? m_playhead.goTo(nearest->at, nearest->event) : m_playhead.goTo(timeAt(x));
 }
@@ -238,7 +239,7 @@ std::vector<TimeBar::Crowd> TimeBar::crowds() const
             continue;
         }
         ++all.back().count;
-        if (mark.kind >= all.back().shown->kind) // of the same weight the last: how it is now
+        if (mark.kind >= all.back().shown->kind) // of equally important marks, the latest reflects the current state
             all.back().shown = &mark;
     }
     return all;
@@ -261,7 +262,7 @@ void TimeBar::paintSteps(QPainter& painter) const
         const qreal x = xOf(steps[i]->at);
         painter.setPen(QPen(colors.muted, 1));
         painter.drawLine(QPointF(x, lineY() - 8), QPointF(x, lineY() + 8));
-        // As much of the title as there is room for, or its number alone.
+        // Elide the title to fit, or show only its number.
         const auto title = m_steps.value(steps[i]->text, steps[i]->text);
         const qreal from = std::max(free, x - 2);
         const qreal room = (i + 1 < steps.size() ? xOf(steps[i + 1]->at) : width() - barMargin) - from - 8;

@@ -1,9 +1,9 @@
 #pragma once
 
-// The line of the run's time with its handle: steps above it, marks of what mattered below.
+// The slider that moves the playhead through a run, with the steps above it and marks for important events below.
 //
-// Mouse: a press or a drag goes there, and snaps to a mark that is near. Keys: left and right go from mark to mark,
-// with Ctrl by a tenth of a second, Page keys from step to step, Home to the beginning, End to now.
+// Mouse: pressing or dragging seeks, and snaps to a nearby mark. Keyboard: Left and Right move between marks, or by 0.1
+// s with Ctrl. Page Up and Page Down move between steps, Home to the start, and End to the present.
 
 #include "gui/session/run_mark.h"
 
@@ -26,23 +26,23 @@ public:
 
     void add(const RunMark& mark);
     void clear();
-    /// Titles of steps by their ids, "2 Cut the link".
+    /// Sets the step titles, such as "2 Cut the link", keyed by step ID.
     void setSteps(const QMap<QString, QString>& titles);
-    /// What another view shows of the time; nothing where both are the same.
+    /// Highlights the time range that another view displays. Equal times remove the highlight.
     void setWindow(Time from, Time to);
 
-    /// To the next mark (`by` 1) or the one before (−1); behind the last one it is live.
+    /// Moves the playhead to the next (1) or previous (-1) mark. Moving past the last mark goes live.
     void step(int by, bool onlySteps = false);
 
     qreal xOf(Time at) const;
     Time timeAt(qreal x) const;
-    /// "00:33.3, alertmanager-2 …": the moment, and what happened then.
+    /// Returns the playhead's time and the event there, such as "00:33.3, alertmanager-2 …".
     QString momentText() const;
 
     QSize sizeHint() const override;
     QSize minimumSizeHint() const override;
 
-    /// Marks that lie on top of each other: one is drawn, with their number.
+    /// Overlapping marks, drawn as one representative with a count.
     struct Crowd {
         const RunMark* shown;
         qreal x;
@@ -50,7 +50,7 @@ public:
     };
     std::vector<Crowd> crowds() const;
 
-    /// Bounded: the oldest go first.
+    /// The oldest marks are dropped beyond this limit.
     static constexpr std::size_t marksMax = 5000;
 
 protected:
@@ -69,7 +69,7 @@ private:
     qreal lineY() const;
 
     Playhead& m_playhead;
-    std::vector<RunMark> m_marks; ///< in order of time
+    std::vector<RunMark> m_marks; ///< Sorted by time.
     QMap<QString, QString> m_steps;
     Time m_windowFrom = zeroTime, m_windowTo = zeroTime;
     QTimer* m_announce;

@@ -16,7 +16,8 @@ namespace halab::app {
 
 namespace {
 
-/// In letters: with less, the button has its short name.
+/// Width threshold for the compact layout: in characters for the short button labels, and in font heights for moving
+/// the buttons to the front.
 constexpr int longNameFrom = 60;
 
 QToolButton* markButton(QWidget* parent, const char* name, const QString& text)
@@ -107,7 +108,7 @@ void TimeLine::clear()
 
 void TimeLine::resizeEvent(QResizeEvent*)
 {
-    // Where the line is short, an inspector may lie over its end, and the way back has to be in sight.
+    // An inspector may cover the right end of a narrow timeline, so move the buttons to the left to keep them visible.
     auto* row = static_cast<QHBoxLayout*>(layout());
     const bool isShort = width() < longNameFrom * Theme::letter();
     if (isShort != (row->indexOf(m_live) == 0)) {
@@ -151,8 +152,7 @@ void TimeLine::refresh()
     const bool isLive = m_playhead.isLive();
     m_now->setText(isZero(m_playhead.end()) ? QString() : labTime(m_playhead.end(), m_playhead.start()));
     if (isLive && (m_live->hasFocus() || m_goOn->hasFocus() || m_next->hasFocus()))
-        m_bar->setFocus(
-            Qt::OtherFocusReason); // before the button goes: otherwise the focus would choose its place by itself
+        m_bar->setFocus(Qt::OtherFocusReason); // before the button is hidden, or Qt would move the focus arbitrarily
     m_live->setVisible(!isLive && !m_playhead.isOver());
     m_goOn->setVisible(!isLive && !m_refusesGoOn && (!m_playhead.isOver() || m_offersGoOn));
     m_next->setEnabled(!isLive && m_playhead.moment() < m_playhead.end());

@@ -1,7 +1,8 @@
 #pragma once
 
-// The run's time for all views: back and forth by what mattered, the line itself, the clock of the lab that goes on,
-// and, in the past alone, the way back to it, or on from here.
+// The timeline controls shared by all views: buttons for the previous and next important event, the TimeBar and the
+// live lab clock. While the past is shown, it adds buttons to return to the present or to branch off ("Go on from
+// here").
 
 #include "exercise/snapshot.h"
 
@@ -23,19 +24,20 @@ public:
     explicit TimeLine(Playhead& playhead, QWidget* parent = nullptr);
 
     void add(const lab::EventBatch& events);
-    /// Takes the names of the steps from it.
+    /// Takes the step titles from `guide`.
     void showGuide(const lab::GuideView& guide);
     void clear();
     TimeBar* bar() const { return m_bar; }
-    /// Whether the past can be changed. Where it cannot, the button is muted and says why when it is pressed.
+    /// Sets whether the run can branch from a past moment. If not, the button is dimmed but can still be pressed for an
+    /// explanation.
     void setChangeable(bool changeable);
-    /// Of a run that is over: whether it can go on from its moments all the same.
+    /// Sets whether a finished run, such as a recording, still offers to branch from its moments.
     void offerGoOn(bool offers);
-    /// Of servers that are only watched: nobody can go on from a moment of theirs.
+    /// Hides the branch button permanently. Used for external servers that are only watched.
     void refuseGoOn();
 
 Q_SIGNALS:
-    /// The student wants to do something else from the moment that is shown.
+    /// Emitted when the student wants to continue differently from the displayed moment.
     void goOnWanted();
 
 protected:

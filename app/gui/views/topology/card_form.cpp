@@ -15,18 +15,17 @@ namespace halab::app {
 
 namespace {
 
-/// From roomy to tight: letters, and what stays free between the columns.
+/// A font scale and column gap to try. The tables below go from spacious to tight.
 struct Measure {
     qreal letters, gap;
 };
 constexpr std::array<Measure, 8> nearMeasures{
     {{1.12, 90}, {1.05, 74}, {1, 60}, {0.94, 48}, {0.88, 38}, {0.82, 30}, {0.76, 26}, {0.7, 24}}};
-/// The same for who sits far away.
 constexpr std::array<Measure, 9> farMeasures{
     {{1.2, 70}, {1.1, 56}, {1, 56}, {1, 40}, {1, 28}, {1, 14}, {0.94, 14}, {0.86, 18}, {0.78, 18}}};
-/// Smaller ones cannot be read.
+/// Smaller fonts are illegible.
 constexpr qreal leastPixels = 10.5;
-constexpr qreal widest = 17.5, widestLarge = 13.5; ///< of a card, in letters
+constexpr qreal widest = 17.5, widestLarge = 13.5; ///< In em.
 
 qreal longestName(const std::vector<lab::NodeView>& nodes, const QFont& font, bool withTargets)
 {
@@ -38,13 +37,14 @@ qreal longestName(const std::vector<lab::NodeView>& nodes, const QFont& font, bo
     return longest;
 }
 
-/// As wide as what a card has to say now and later: it would jump while the words change.
+/// Returns a width that also fits the text that a card may show later, so that cards don't resize when their text
+/// changes.
 qreal widthOfWords(const std::vector<lab::NodeView>& nodes, const CardForm& form)
 {
     const auto said = QString::fromStdString(Words::tr("sent %n notification|sent %n notifications", nullptr, 1));
     const QFontMetricsF metrics(form.pillFont());
     qreal words = metrics.horizontalAdvance(said) - form.em() / 2;
-    if (form.kind == CardForm::Kind::Large) { // they may take two lines
+    if (form.kind == CardForm::Kind::Large) { // the text may wrap onto two lines
         words = 0;
         for (const auto& word : said.split(u' '))
             words = std::max(words, metrics.horizontalAdvance(word) + form.em() / 2);
@@ -78,7 +78,7 @@ CardForm formWith(const lab::picture::Plan& plan, CardForm::Kind kind, const Mea
     return form;
 }
 
-/// With the letters of a measure; none where the cards have no room.
+/// Returns the style for `kind` and `density`, or std::nullopt if the cards don't fit.
 std::optional<CardForm> tried(
     const lab::picture::Plan& plan, const QSizeF& room, CardForm::Kind kind, const Measure& measure)
 {
@@ -86,7 +86,7 @@ std::optional<CardForm> tried(
     const auto spare = spareWidth(plan, measuresFor(plan, form, room), room);
     if (!spare)
         return std::nullopt;
-    std::set<std::size_t> columns; // of cards, which share what is spare
+    std::set<std::size_t> columns; // columns with cards, which share the spare width
     for (const auto& node : plan.nodes)
         if (node.kind != lab::NodeKind::Target)
             columns.insert(lab::columnOf(node.kind));
@@ -97,7 +97,7 @@ std::optional<CardForm> tried(
     return form;
 }
 
-/// `share` is the height that each target can have.
+/// Returns the size of a node's card. `heightPerTarget` is the height available to each scrape target.
 lab::picture::Measures::Card measured(
     const lab::picture::Plan& plan, const lab::NodeView& node, const CardForm& form, qreal share)
 {

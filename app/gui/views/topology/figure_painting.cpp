@@ -38,7 +38,8 @@ QPolygonF pointsOf(const lab::picture::Way& way)
     return points;
 }
 
-/// The ground of a frame is large: blending it takes longer than all the rest. Its outline smooths its edge.
+/// Fills a translucent frame background with a pre-blended opaque colour, because blending such a large area takes
+/// longer than all other painting. The frame's outline hides the aliased edge.
 void paintTint(QPainter& painter, const Figure& figure)
 {
     const QColor tint = colorOf(figure.fill, 1), ground = Theme::instance().colors().canvas;

@@ -1,6 +1,6 @@
 #pragma once
 
-// The engine's figures (cluster/picture/figures.h) in the theme's colours and fonts.
+// Paints the engine's drawing primitives (cluster/picture/figures.h) with the theme's colours and fonts.
 
 #include "cluster/picture/figures.h"
 
@@ -13,9 +13,9 @@ inline QRectF rectOf(const lab::picture::Box& box) { return {box.x, box.y, box.w
 inline QPointF pointOf(const lab::picture::Point& point) { return {point.x, point.y}; }
 QPainterPath pathOf(const lab::picture::Way& way);
 
-/// A lab::picture::TextWidth.
+/// Returns the width of `text` in the theme's font. Usable as the text measuring callback of the engine's layout.
 double paintedWidth(const std::string& text, double letters, bool isBold);
-/// Those that reach into `area`.
+/// Paints the figures that intersect `area`.
 void paintFigures(QPainter& painter, const lab::picture::Figures& figures, const QRectF& area);
 
 } // namespace halab::app

@@ -19,7 +19,7 @@ template <class Item> void keep(std::deque<Item>& items, Item item)
         items.pop_front();
 }
 
-/// The last one until `moment`; null if there is none.
+/// Returns the last item at or before `moment`, or nullptr if there is none.
 template <class Item> const Item* lastUntil(const std::deque<Item>& items, Time moment)
 {
     const auto after = std::ranges::upper_bound(items, moment, {}, &Item::at);
@@ -32,7 +32,7 @@ Time timeIn(const Event& event, std::string_view field, Time otherwise)
     return parsed ? parsed->instant : otherwise;
 }
 
-/// Its matchers; if they only name an alert, that name.
+/// Returns the matchers as a title, or just the alert name if that is the only matcher.
 std::string silenceTitle(std::string_view matchers)
 {
     constexpr std::size_t titleMax = 200;
@@ -59,7 +59,7 @@ void GossipHistory::add(const Event& event)
     if (what == kind::gossipSend) {
         addSent(event);
     } else if (what == kind::nflogLogged || what == kind::nflogMerged || what == kind::notificationSent) {
-        addEntry(event); // a real program does not say that it logs what it has sent
+        addEntry(event); // a real Alertmanager doesn't report the log write, only the send
     } else if (what.starts_with("silence.")) {
         addSilence(event);
     } else if (what == kind::notificationReceived) {
@@ -109,7 +109,7 @@ void GossipHistory::addSilence(const Event& event)
             .ends = isExpired ? event.at : timeIn(event, "ends", Time::max())});
 }
 
-/// A cut drops packets. What goes by TCP waits.
+/// Records UDP gossip that a cut link drops. TCP traffic is delayed rather than lost.
 void GossipHistory::addSent(const Event& event)
 {
     using State = LinkChange::State;
@@ -170,7 +170,7 @@ StoredRecords GossipHistory::silences(const lab::NodeView& node, Time moment) co
     if (active == all.end())
         record.state = moment < shown.ends ? StoredRecord::State::Pending : StoredRecord::State::Expired;
     auto count = int(std::ranges::count_if(all, isActive));
-    if (moment - all.front()->at >= newsLasts) // until then the node's count may be the one from before
+    if (moment - all.front()->at >= newsLasts) // before that, the node's own count may be stale
         count = std::max(count, node.silencesActive);
     return {.newest = record, .more = active == all.end() ? count : count - 1, .isWhole = answers};
 }

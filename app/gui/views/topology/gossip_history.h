@@ -1,7 +1,8 @@
 #pragma once
 
-// What each Alertmanager has written or heard by gossip, and what was lost at a cut, for any moment of a run. The trace
-// does not say what a node reads from its disk, so nothing from before its last start is told.
+// Reconstructs, for any time in a run, the notification log entries and silences that each Alertmanager wrote or
+// received, and the gossip lost on cut links. The trace doesn't show what a node loads from disk, so records from
+// before its last start are not reported.
 
 #include "exercise/cluster_view.h"
 #include "gui/views/topology/picture_state.h"
@@ -16,22 +17,24 @@ namespace halab::app {
 
 class GossipHistory {
 public:
-    /// Of a node's log, of its silences, and of a link. The oldest go.
+    /// Limit per notification log, per list of silences and per link. The oldest changes are dropped.
     static constexpr std::size_t changesMax = 1000;
 
     void add(const Event& event);
 
     StoredRecords log(const std::string& node, Time moment) const;
-    /// The node's own count stands in for the silences that the trace does not show.
+    /// Returns a node's silences at `moment`. The node's own count accounts for silences that the trace doesn't show.
     StoredRecords silences(const lab::NodeView& node, Time moment) const;
+    /// Returns the gossip that was lost on links that are still cut at `moment`.
     std::vector<LostGossip> lost(Time moment) const;
 
 private:
+    /// One write to a notification log entry or a silence.
     struct Change {
         Time at = zeroTime;
-        std::string key = {}; ///< a later change with the same one replaces it
+        std::string key = {}; ///< Identifies the record; a later change with the same key supersedes this one.
         StoredRecord record = {};
-        Time starts = zeroTime, ends = Time::max(); ///< of a silence
+        Time starts = zeroTime, ends = Time::max(); ///< Active period; only used for silences.
     };
     struct Start {
         Time at = zeroTime;
@@ -40,10 +43,11 @@ private:
     struct Member {
         std::deque<Change> log, silences;
         std::deque<Start> starts;
-        bool hasEntries = false; ///< its disk may hold some
+        bool hasEntries = false; ///< The node has had log entries since its last wipe, so its disk may hold some.
     };
-    /// Of one direction.
+    /// A state change in one direction of a link.
     struct LinkChange {
+        /// EntryLost and SilenceLost mean that the link is cut and last dropped a log entry or a silence.
         enum class State { Open, Cut, EntryLost, SilenceLost };
 
         Time at = zeroTime;
@@ -53,13 +57,13 @@ private:
     void addEntry(const Event& event);
     void addSilence(const Event& event);
     void addSent(const Event& event);
-    /// The last change of each key since the node's start, the newest first.
+    /// Returns the latest change of each key between the node's last start and `moment`, newest first.
     static std::vector<const Change*> held(const Member& member, const std::deque<Change>& changes, Time moment);
     static Start lastStart(const Member& member, Time moment);
 
     std::map<std::string, Member> m_members;
-    std::map<std::pair<std::string, std::string>, std::deque<LinkChange>> m_links; ///< by sender and receiver
-    std::map<std::string, std::string> m_titles; ///< by group: what its last notification was about
+    std::map<std::pair<std::string, std::string>, std::deque<LinkChange>> m_links; ///< Keyed by sender and receiver.
+    std::map<std::string, std::string> m_titles; ///< Alert title of each group's latest notification.
 };
 
 } // namespace halab::app

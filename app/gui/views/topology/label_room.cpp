@@ -9,6 +9,7 @@ namespace halab::app {
 
 namespace {
 
+/// Positions to try, as fractions of a link's length, from the middle outwards.
 constexpr std::array alongLink{0.5, 0.42, 0.58, 0.34, 0.66, 0.26, 0.74, 0.18, 0.82};
 
 } // namespace
@@ -26,14 +27,14 @@ bool LabelRoom::isFree(const QRectF& box) const
         std::ranges::none_of(m_taken, [&](const QRectF& other) { return other.intersects(box); });
 }
 
-/// The free place around the mark that crosses the fewest lines; null where there is none.
+/// Returns the free box around the marker that crosses the fewest lines, or a null rectangle if there is none.
 QRectF LabelRoom::besideMark(const QRectF& mark, const QSizeF& words, qreal gap, int& crossed) const
 {
     const QPointF at = mark.center();
     const qreal left = mark.left() - gap - words.width(), right = mark.right() + gap;
     const qreal above = mark.top() - gap - words.height(), below = mark.bottom() + gap;
     const qreal midX = at.x() - words.width() / 2, midY = at.y() - words.height() / 2;
-    // Left of the line first: the counts of the messages stand on its right.
+    // Try the left of the line first, because message counts are drawn on its right.
     const std::array corners{QPointF(left, midY), QPointF(right, midY), QPointF(midX, above), QPointF(midX, below),
         QPointF(left, above), QPointF(right, above), QPointF(left, below), QPointF(right, below)};
     QRectF best;

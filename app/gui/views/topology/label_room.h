@@ -1,6 +1,6 @@
 #pragma once
 
-// Where words beside the links have room: none covers a node, a link's mark or other words.
+// Finds positions for the markers and labels of links that don't cover a node, another marker or another label.
 
 #include <QPainterPath>
 #include <QPointF>
@@ -14,17 +14,18 @@ namespace halab::app {
 class LabelRoom {
 public:
     struct Place {
-        QRectF mark = {}; ///< on the link; a point where it has none
-        QRectF words = {}; ///< null: there is no room for them
+        QRectF mark = {}; ///< The marker on the link; of zero size if there is none.
+        QRectF words = {}; ///< Null if the text doesn't fit.
     };
 
-    /// `taken` is covered already; `lines` are points on what is better not crossed.
+    /// `occupied` areas are never covered by text. `linePoints` are samples of lines that text should avoid if
+    /// possible; the vector must outlive this object.
     LabelRoom(const QRectF& room, std::vector<QRectF> taken, const std::vector<QPointF>& lines);
 
-    /// For a mark of `side` on `path` and `words` beside it, `gap` away. Near the middle where that is possible. A mark
-    /// always has a place.
+    /// Finds a position for a marker on `path`, preferably near the middle, and for a text `gap` pixels away from it.
+    /// The marker always gets a position.
     Place find(const QPainterPath& path, qreal side, const QSizeF& words, qreal gap) const;
-    /// From now on others keep away from there.
+    /// Marks the areas of `placement` as occupied.
     void take(const Place& place);
     bool isFree(const QRectF& box) const;
 

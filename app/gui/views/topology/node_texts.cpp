@@ -46,7 +46,7 @@ QString roleOf(const lab::NodeView& node)
                                                   : state.section(u',', 0, 0);
 }
 
-/// In the colour of notifications the number says enough.
+/// Returns "sent N" for a notification pill, whose colour already conveys the noun, or an empty string for other pills.
 QString briefOf(const lab::NodeView& node, const QString& pill)
 {
     static const QRegularExpression number(QStringLiteral("[0-9]+"));
@@ -55,7 +55,7 @@ QString briefOf(const lab::NodeView& node, const QString& pill)
     return isSender && found.hasMatch() ? CardText::tr("sent %1", "notifications").arg(found.captured()) : QString();
 }
 
-/// Before the last clause; −1 where there is one alone.
+/// Returns the index of the separator before the last clause, or -1 if there is only one clause.
 qsizetype clauseEnd(const QString& text)
 {
     return std::max(text.lastIndexOf(u','), text.lastIndexOf(QStringLiteral(" · ")));
@@ -65,7 +65,7 @@ qreal widthOf(const QString& text, const QFont& font) { return QFontMetricsF(fon
 
 QFont fittingFont(QFont font, const QString& text, qreal width)
 {
-    constexpr qreal least = 0.8, step = 0.04; // letters have whole pixels, so a little smaller may be as wide
+    constexpr qreal least = 0.8, step = 0.04; // font sizes are whole pixels, so one step may not reduce the width
     const qreal usual = font.pointSizeF();
     for (qreal scale = 1 - step; scale >= least && widthOf(text, font) > width; scale -= step)
         font.setPointSizeF(usual * scale);

@@ -1,6 +1,6 @@
 #pragma once
 
-// What the nodes of the picture share, whatever their form.
+// Texts and text fitting helpers shared by all styles of node cards.
 
 #include "exercise/cluster_view.h"
 #include "gui/session/node_mark.h"
@@ -11,31 +11,31 @@
 
 namespace halab::app {
 
-/// What a card says below the name.
+/// The texts below the name on a node's card.
 struct CardTexts {
-    QString role; ///< "position 0 · sends first"; a small card has its first clause alone
-    QString pill; ///< about the newest alert: "sent 1 notification"; empty where nothing runs
-    QString meaning; ///< the pill's, for Theme::meaning()
-    QString brief = {}; ///< the pill where it has no room: "sent 1"; empty = there is none
+    QString role; ///< Such as "position 0 · sends first". Small cards show only the first clause.
+    QString pill; ///< Status of the newest alert, such as "sent 1 notification". Empty if the node isn't running.
+    QString meaning; ///< Name of the pill's semantic theme colour.
+    QString brief = {}; ///< Short form of `pill`, such as "sent 1"; may be empty.
 };
 CardTexts cardTexts(const lab::NodeView& node);
 
-/// As much of a text as has room, in letters that are somewhat smaller than `font` where that helps. It loses its last
-/// clauses before it is cut.
+/// A text and font that have been adjusted to fit a given width.
 struct FittedText {
     QString text;
     QFont font;
     int lines = 1;
 };
+/// Fits `fullText` on one line: shrinks the font slightly, then drops trailing clauses, and finally elides.
 FittedText fittedText(const QString& whole, const QFont& font, qreal width);
-/// The pill, or its brief form where the pill would be cut.
+/// Fits the pill's text, or its short form if the full text would be truncated.
 FittedText fittedPill(const CardTexts& texts, const QFont& font, qreal width);
-/// As fittedText(), in up to `linesMax` lines, and no smaller letters while a clause is left.
+/// Like fittedText(), but wraps onto up to `linesMax` lines and drops clauses before it shrinks the font.
 FittedText fittedLines(const QString& whole, const QFont& font, qreal width, int linesMax);
-/// Nodes are told apart by the end of their names: what has no room in smaller letters loses its middle.
+/// Fits a node name by shrinking the font and then eliding the middle, because names differ at their end.
 FittedText fittedName(const QString& name, const QFont& font, qreal width);
 
-/// The ground of a card that another view has marked.
+/// Returns the background colour of a card that another view has highlighted.
 QColor shadeOf(const NodeMark& mark);
 
 } // namespace halab::app

@@ -15,7 +15,7 @@ void PhoneHistory::add(const Event& event)
     if (!judged || (isFull && !m_entries.contains(judged->receiver)))
         return;
     auto& entries = m_entries[judged->receiver];
-    if (event.kind == kind::notificationSent) { // more is known of an earlier one
+    if (event.kind == kind::notificationSent) { // refines the classification of an earlier notification
         const auto known = std::ranges::lower_bound(entries, judged->number, {}, &Entry::received);
         if (known != entries.end() && known->call.at == judged->at)
             known->call.kind = judged->kind;
@@ -34,7 +34,7 @@ void PhoneHistory::add(const Event& event)
 Time PhoneHistory::silentSince(const Entries& entries, const Entries::const_iterator& end, Time moment)
 {
     constexpr std::size_t beatsSeen = 6, beatsLeast = 3;
-    std::vector<Time> beats; // the newest first
+    std::vector<Time> beats; // newest first
     for (auto entry = std::make_reverse_iterator(end); entry != entries.rend() && beats.size() < beatsSeen; ++entry)
         if (const auto& call = entry->call;
             !call.saysResolved && call.kind != PhoneCall::Kind::Failed && !explain::isUnwanted(call.kind))
@@ -57,7 +57,7 @@ Phone PhoneHistory::at(const std::string& receiver, Time moment, bool expectsHea
     const auto& entries = known->second;
     const auto end = std::ranges::upper_bound(entries, moment, {}, [](const Entry& entry) { return entry.call.at; });
     Phone out{.received = end == entries.begin() ? 0 : std::prev(end)->received};
-    std::size_t failuresFrom = 0; // of the calls: those from here on are failures without an arrival between them
+    std::size_t failuresFrom = 0; // index from which the list holds only consecutive failures
     for (auto entry = std::make_reverse_iterator(end); entry != entries.rend(); ++entry) {
         const auto& call = entry->call;
         const auto same = std::find_if(out.calls.begin() + std::ptrdiff_t(failuresFrom), out.calls.end(),

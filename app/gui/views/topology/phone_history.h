@@ -1,6 +1,7 @@
 #pragma once
 
-// What each receiver was told, for any moment of a run. A heartbeat is missing when none came for twice the usual time.
+// Reconstructs the notifications that each receiver had got at any time in a run, for the phone that represents it in
+// the topology view. A heartbeat counts as missing after twice its median interval.
 
 #include "explain/notification_judge.h"
 #include "gui/views/topology/picture_state.h"
@@ -13,23 +14,26 @@ namespace halab::app {
 
 class PhoneHistory {
 public:
-    static constexpr std::size_t callsMax = 2000; ///< of a receiver; the oldest go, and the count stays right
+    /// Limit per receiver. The oldest are dropped, but the total stays correct.
+    static constexpr std::size_t callsMax = 2000;
     static constexpr std::size_t callsShown = 5;
 
     void add(const Event& event);
 
+    /// Returns the state of the receiver's phone at `moment`.
     Phone at(const std::string& receiver, Time moment, bool expectsHeartbeat) const;
 
 private:
     struct Entry {
         PhoneCall call;
-        int received = 0; ///< until then
+        int received = 0; ///< Total number of notifications received up to this entry.
     };
     using Entries = std::deque<Entry>;
 
+    /// Returns the time of the last heartbeat if the next one is overdue at `moment`, otherwise zeroTime.
     static Time silentSince(const Entries& entries, const Entries::const_iterator& end, Time moment);
 
-    std::map<std::string, Entries> m_entries; ///< by receiver
+    std::map<std::string, Entries> m_entries; ///< Keyed by receiver.
     explain::NotificationJudge m_judge;
 };
 

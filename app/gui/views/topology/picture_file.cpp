@@ -26,7 +26,7 @@ struct PictureFile {
     Q_DECLARE_TR_FUNCTIONS(PictureFile)
 };
 
-/// With two dots for each pixel, and fewer where that would be too many.
+/// Renders at double resolution, or lower if the image would be too large.
 Result<std::string> png(const QSizeF& size, const std::function<void(QPainter&)>& paint)
 {
     constexpr qreal sharpest = 2, dotsMax = 40e6, sideMax = 30'000;
@@ -89,7 +89,7 @@ void savePicture(TopologyView& view, const QString& format)
 int drawWithFonts(const Arguments& arguments)
 {
     const auto application = makeApplication();
-    std::setlocale(LC_NUMERIC, "C"); // Qt took the user's
+    std::setlocale(LC_NUMERIC, "C"); // Qt has switched to the user's locale
     return drawPicture(arguments, [](const lab::picture::Sheet& sheet, bool isDark) {
         Theme::instance().apply(isDark ? Theme::Mode::Dark : Theme::Mode::Light);
         return pngOf(sheet);

@@ -1,6 +1,6 @@
 #pragma once
 
-// The picture as a file.
+// Exports the topology diagram as a PNG or SVG file.
 
 #include "base/result.h"
 #include "cli/commands.h"
@@ -12,13 +12,16 @@ namespace halab::app {
 
 class TopologyView;
 
-/// By the ending of `path`: PNG of all that the view shows, or SVG of its cards, frames and lines.
+/// Writes an image in the format of the extension of `path`: a PNG of the entire diagram, or an SVG of its cards,
+/// frames and lines.
 Status writePicture(TopologyView& view, const QString& path);
-/// As "SVG" or "PNG". Asks for the file; in a browser it is a download. Tells of a failure itself.
+/// Asks for a file name and saves the diagram as `format` ("SVG" or "PNG"); in a browser this is a download. Shows any
+/// error to the user.
 void savePicture(TopologyView& view, const QString& format);
 
+/// Renders `sheet` and returns the PNG bytes, or an error if it is too large.
 Result<std::string> pngOf(const lab::picture::Sheet& sheet);
-/// `halab draw` in the program that has fonts.
+/// Runs `halab draw` in the GUI executable, which has the fonts needed for PNG output. Returns the exit code.
 int drawWithFonts(const Arguments& arguments);
 
 } // namespace halab::app

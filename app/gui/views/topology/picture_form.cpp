@@ -11,7 +11,8 @@ PictureForm pictureFormFor(
     if (auto form = isFar ? std::nullopt : stateFormFor(plan, state, room))
         return {.cards = form->cards, .measures = std::move(form->measures), .showsState = true};
     const auto plain = cardFormFor(plan, room, isStill, isFar);
-    if (plain.kind != CardForm::Kind::Shape && !state.cards.empty()) { // one line of it, if all cards can grow by that
+    // show one line of state if all cards can grow by it
+    if (plain.kind != CardForm::Kind::Shape && !state.cards.empty()) {
         auto banded = plain;
         banded.card.rheight() += StatePainter::bandHeight(plain);
         banded.rowGap = plain.em();

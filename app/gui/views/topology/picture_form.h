@@ -1,6 +1,7 @@
 #pragma once
 
-// How a picture is written in the room that it has: the largest letters and the most state that fit.
+// Chooses the overall style of the topology view: the largest font and the most node state that fit into the available
+// space.
 
 #include "gui/views/topology/card_form.h"
 #include "gui/views/topology/picture_state.h"
@@ -10,10 +11,11 @@ namespace halab::app {
 struct PictureForm {
     CardForm cards;
     lab::picture::Measures measures;
+    /// Whether cards show their node's full state, or only a one-line summary (a band).
     bool showsState = false, showsBands = false;
 };
 
-/// `isStill` and `isFar` as for cardFormFor().
+/// Returns the most detailed style that fits. See chooseCardStyle() for `isPreview` and `isProjector`.
 PictureForm pictureFormFor(
     const lab::picture::Plan& plan, const PictureState& state, const QSizeF& room, bool isStill, bool isFar);
 

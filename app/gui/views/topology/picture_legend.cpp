@@ -20,7 +20,7 @@ PictureLegend::PictureLegend(const TopologyView& picture, QWidget* parent)
     setObjectName(QStringLiteral("legend"));
     setAccessibleName(tr("Legend of the picture"));
     setSizePolicy(QSizePolicy::Preferred, QSizePolicy::Fixed);
-    setMinimumSize(1, 1); // it must not keep a window from getting smaller
+    setMinimumSize(1, 1); // must not prevent the window from shrinking
     m_replay->setObjectName(QStringLiteral("replaySeconds"));
     m_replay->setText(tr("Replay the last 5 seconds"));
     m_replay->setToolTip(tr("The picture shows them again. The lab keeps running."));
@@ -41,7 +41,7 @@ PictureLegend::PictureLegend(const TopologyView& picture, QWidget* parent)
 
 void PictureLegend::setWanted(bool isWanted)
 {
-    constexpr int leastHeight = 30; // in letters
+    constexpr int leastHeight = 30; // in font heights
     m_isWanted = isWanted;
     setVisible(isWanted && parentWidget()->height() >= leastHeight * Theme::letter() &&
         parentWidget()->width() >= sizeHint().width());
@@ -89,7 +89,7 @@ std::vector<PictureLegend::Sign> PictureLegend::signs() const
     return out;
 }
 
-/// As many signs as have room beside the button.
+/// Paints as many entries as fit beside the button.
 void PictureLegend::paintEvent(QPaintEvent* /*event*/)
 {
     const auto& colors = Theme::instance().colors();

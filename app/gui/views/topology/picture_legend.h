@@ -1,6 +1,6 @@
 #pragma once
 
-// The row below the picture of a lesson: what its signs mean, and a button that plays the last seconds again.
+// The row below a lesson's topology view: a legend of its symbols and a button that replays the last seconds.
 
 #include "gui/kit/theme/shapes.h"
 
@@ -18,10 +18,10 @@ class PictureLegend : public QWidget {
     Q_OBJECT
 
 public:
-    /// `parent` has the picture and the legend.
+    /// `parent` must contain both the topology view and the legend.
     PictureLegend(const TopologyView& picture, QWidget* parent);
 
-    /// Even then it is left out where the picture needs the height.
+    /// Shows or hides the legend. It stays hidden regardless while the parent is too small.
     void setWanted(bool isWanted);
 
 Q_SIGNALS:
@@ -37,7 +37,7 @@ private:
         QString meaning;
     };
 
-    /// Those that can appear in this lab.
+    /// Returns the entries for the symbols that can appear in this lab.
     std::vector<Sign> signs() const;
     void refresh();
     void applyTheme();

@@ -16,8 +16,8 @@ namespace halab::app {
 namespace picture_port_detail {
 
 constexpr qreal zoomMin = 0.1, zoomMax = 4, zoomStep = 1.2;
-constexpr qreal readableZoom = 0.8; ///< by itself the picture gets no smaller
-constexpr qreal notch = 120, pixelsPerNotch = 60; ///< of a wheel
+constexpr qreal readableZoom = 0.8; ///< Lower limit of the automatic zoom.
+constexpr qreal notch = 120, pixelsPerNotch = 60;
 
 } // namespace picture_port_detail
 
@@ -47,7 +47,7 @@ PicturePort::PicturePort(QWidget& picture)
     Touch::takePinches(picture);
 }
 
-/// A factor of 0 fits.
+/// Adds a button that zooms by `factor`, or zooms to fit if `factor` is 0.
 void PicturePort::addButton(const char* name, const QString& text, const QString& about, qreal factor)
 {
     auto* button = new QToolButton(m_buttons);
@@ -95,7 +95,8 @@ void PicturePort::arrange()
     m_across->setPageStep(wideness);
     m_across->setGeometry(0, highness - thick, wideness - thick, thick);
     m_across->setVisible(across > 0);
-    m_down->setRange(0, down > 0 ? down + m_buttons->height() : 0); // what the buttons cover can come out
+    // extra range to scroll content out from under the buttons
+    m_down->setRange(0, down > 0 ? down + m_buttons->height() : 0);
     m_down->setPageStep(int(m_room.height()));
     m_down->setGeometry(wideness - thick, 0, thick, highness - thick);
     m_down->setVisible(down > 0);
@@ -171,7 +172,7 @@ bool PicturePort::take(QEvent& event)
         return !key.modifiers().testAnyFlags(Qt::ControlModifier | Qt::AltModifier) && takeKey(key.key());
     }
 #if QT_CONFIG(gestures)
-    if (event.type() == QEvent::NativeGesture) { // of a touchpad
+    if (event.type() == QEvent::NativeGesture) { // touchpad gesture
         const auto& gesture = static_cast<QNativeGestureEvent&>(event);
         if (gesture.gestureType() == Qt::ZoomNativeGesture)
             zoomBy(1 + gesture.value(), gesture.position());

@@ -1,7 +1,7 @@
 #pragma once
 
-// Which part of the picture is seen, and how large: its scroll bars and the buttons for zoom, and the wheel, keys and
-// fingers that do the same. The layout knows nothing of it, so nothing moves within the picture.
+// Handles scrolling and zooming of the topology view: scroll bars, zoom buttons, wheel, keys and touch gestures. It
+// only applies a transform, so the layout of the diagram never changes.
 
 #include <QObject>
 #include <QRectF>
@@ -19,30 +19,31 @@ class PicturePort : public QObject {
     Q_OBJECT
 
 public:
-    /// Belongs to `picture`, and its controls lie over it.
+    /// Becomes a child of `view` and overlays its controls on it.
     explicit PicturePort(QWidget& picture);
 
-    /// `content`, in the picture's own pixels of which each is `scale` of the widget's, was laid out for `room`.
+    /// Sets the diagram's size in scene coordinates, the widget area that it was laid out for, and the number of widget
+    /// pixels per scene unit before zooming.
     void setContent(const QSizeF& content, const QRectF& room, qreal scale);
-    /// For a picture that nobody can scroll: all of it is always seen.
+    /// Keeps the entire diagram visible and ignores input. For views that cannot be scrolled.
     void setAlwaysFitted(bool on) { m_isAlwaysFitted = on; }
-    /// Else they are there only once the picture is zoomed or scrolls.
+    /// If off, the zoom buttons appear only once the diagram is zoomed or too large to fit.
     void setButtonsWanted(bool on) { m_wantsButtons = on; }
-    /// As at first: all of it where its letters stay readable, else its beginning.
+    /// Restores the automatic zoom: the entire diagram if its text stays legible, otherwise its top left part.
     void reset();
 
-    /// From the picture's own pixels to the widget's.
+    /// Returns the transform from scene to widget coordinates.
     QTransform transform() const;
     qreal scale() const { return m_scale * m_zoom; }
-    /// Where the buttons cover the picture for good, since it does not scroll; null if nowhere.
+    /// Returns the area that the buttons cover permanently because the diagram cannot scroll, or a null rectangle.
     QRect covered() const;
 
     void zoomBy(qreal factor, const QPointF& around);
     void fit();
     void scrollBy(const QPointF& pixels);
-    /// Scrolls no more than it takes. In the widget's pixels.
+    /// Scrolls just enough to make `area`, in widget coordinates, visible.
     void reveal(const QRectF& area);
-    /// True: the event zoomed or scrolled.
+    /// Zooms or scrolls in response to `event`. Returns true if it was consumed.
     bool take(QEvent& event);
 
 Q_SIGNALS:
@@ -59,6 +60,7 @@ private:
     QSizeF m_content;
     QRectF m_room;
     qreal m_scale = 1, m_zoom = 1;
+    /// Set by the user; std::nullopt while the zoom is automatic.
     std::optional<qreal> m_chosenZoom;
     bool m_isFitted = false, m_isAlwaysFitted = false, m_wantsButtons = false;
 };

@@ -40,7 +40,7 @@ std::string alertTitle(const Event& event)
         name = labels["alertname"];
         instance = labels["instance"];
     }
-    // A node's own port says nothing. Another one tells the alert about app:9100 from that about app.
+    // Omit default ports. Other ports stay, because they distinguish an alert about app:9100 from one about app.
     for (const std::string_view usual : {":80", ":8080", ":9090", ":9093"})
         if (instance.ends_with(usual))
             instance.resize(instance.size() - usual.size());

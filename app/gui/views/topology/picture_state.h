@@ -1,7 +1,7 @@
 #pragma once
 
-// What the nodes hold at one moment, as far as a step wants it in the picture. Plain values: StateHistory makes them
-// from the trace, state_texts.h has their words, and state_painting.h draws them.
+// Value types for the nodes' internal state at one time, limited to the parts that the current step shows in the
+// topology view. StateHistory builds them from the trace, state_texts.h formats them and state_painting.h draws them.
 
 #include "exercise/step_display.h"
 #include "explain/notification_judge.h"
@@ -13,10 +13,10 @@
 
 namespace halab::app {
 
-/// The scrapes of one target by one Prometheus. All strips of a picture have the same time axis.
+/// A miniature chart of one Prometheus's scrapes of one target. All strips in a diagram share the same time axis.
 struct SampleStrip {
     struct Sample {
-        double x = 0; ///< 0 at the left, 1 at the newest scrape of any server
+        double x = 0; ///< From 0 at the left edge to 1 at the newest scrape of any server.
         bool isUp = true;
 
         bool operator==(const Sample&) const = default;
@@ -24,14 +24,15 @@ struct SampleStrip {
 
     std::string target;
     std::vector<Sample> samples = {};
-    std::vector<double> folds = {}; ///< there the axis leaves out a time in which nothing changed
+    std::vector<double> folds = {}; ///< X positions at which the axis omits a period without changes.
 
     bool operator==(const SampleStrip&) const = default;
 };
 
+/// How often one Prometheus has scraped a target.
 struct ScrapeCount {
     std::string server;
-    int count = 0; ///< of successful scrapes in the whole run
+    int count = 0; ///< Successful scrapes since the start of the run.
 
     bool operator==(const ScrapeCount&) const = default;
 };
@@ -40,26 +41,27 @@ struct ScrapeCount {
 struct StoredRecord {
     enum class State { Active, Resolved, Pending, Expired };
 
-    std::string title; ///< the alert, or the matchers
+    std::string title; ///< The alert's title or the silence's matchers.
     State state = State::Active;
-    bool isOwn = true; ///< else it came by gossip
-    std::string peer = {}; ///< from whom; empty where the trace does not say it
+    bool isOwn = true; ///< True if this node wrote it, false if it arrived by gossip.
+    std::string peer = {}; ///< The peer that gossiped it; empty if unknown.
     Time at = zeroTime;
-    bool isNew = false; ///< it has just landed
+    bool isNew = false; ///< It was stored less than recentHighlightDuration ago.
 
     bool operator==(const StoredRecord&) const = default;
 };
 
-/// An Alertmanager's notification log, or its silences.
+/// Summary of an Alertmanager's notification log or of its silences.
 struct StoredRecords {
     std::optional<StoredRecord> newest = {};
-    int more = 0; ///< other entries, or other active silences
-    bool isWhole = true; ///< false: it may hold records that the trace does not show, such as those from its disk
+    int more = 0; ///< Number of log entries or active silences besides `newest`.
+    /// False if the node may hold records that the trace doesn't show, such as those loaded from disk.
+    bool isWhole = true;
 
     bool operator==(const StoredRecords&) const = default;
 };
 
-/// A notification at a receiver, or the attempts to deliver one.
+/// A notification that reached a receiver, or a series of failed attempts to deliver one.
 struct PhoneCall {
     using Kind = explain::NotificationKind;
 
@@ -67,21 +69,23 @@ struct PhoneCall {
     bool saysResolved = false;
     std::string title = {}, sender = {};
     Time at = zeroTime;
-    int attempts = 1; ///< that have failed in a row
+    int attempts = 1; ///< Number of consecutive failed attempts.
 
     bool operator==(const PhoneCall&) const = default;
 };
 
+/// The state of a receiver, which the topology view draws as a phone.
 struct Phone {
-    int received = 0; ///< in the whole run
-    std::vector<PhoneCall> calls = {}; ///< the last ones, the newest first
+    int received = 0; ///< Notifications since the start of the run.
+    std::vector<PhoneCall> calls = {}; ///< Newest first.
+    /// A notification arrived less than recentHighlightDuration ago.
     bool isRinging = false;
-    Time silentSince = zeroTime; ///< the last heartbeat, if the next one is overdue
+    Time silentSince = zeroTime; ///< Time of the last heartbeat if the next one is overdue, otherwise zeroTime.
 
     bool operator==(const Phone&) const = default;
 };
 
-/// A part that is not there is not shown.
+/// The state displayed on one node's card. Parts that are std::nullopt or empty are not shown.
 struct HeldState {
     std::optional<SampleStrip> strip = {};
     std::vector<ScrapeCount> scrapes = {};
@@ -94,29 +98,33 @@ struct HeldState {
 /// Gossip that was sent into a link which is still cut.
 struct LostGossip {
     std::string from, to;
-    bool isSilence = false; ///< else an entry of the log
+    bool isSilence = false; ///< True for a silence, false for a notification log entry.
 
     bool operator==(const LostGossip&) const = default;
 };
 
+/// The internal state of all nodes that the topology view displays at one time.
 struct PictureState {
     lab::PictureParts parts = {};
-    Time start = zeroTime; ///< of the lab
-    std::vector<std::string> servers = {}; ///< a Prometheus has the mark of its place here
-    std::map<std::string, HeldState> cards = {}; ///< by node; those with plain cards are missing
+    Time start = zeroTime;
+    /// The Prometheus servers. The index determines each one's marker shape and colour.
+    std::vector<std::string> servers = {};
+    std::map<std::string, HeldState> cards = {}; ///< Keyed by node name. Nodes that display no state are omitted.
     std::vector<LostGossip> lost = {};
 
+    /// Returns the state of `node`, or nullptr if it displays none.
     const HeldState* of(const std::string& node) const;
-    /// Its place among the servers; -1 if it has none.
+    /// Returns the index of `server` in `servers`, or -1.
     int markOf(const std::string& server) const;
-    /// The same nodes show the same parts, so their cards keep their sizes.
+    /// Returns true if the same nodes show the same parts in both states, so that the cards keep their sizes.
     bool hasSameParts(const PictureState& other) const;
 };
 
-/// So long a record is new, and a phone rings. Of the lab's time.
+/// Lab time for which a record is highlighted as new and a phone rings.
 inline constexpr std::chrono::seconds newsLasts{3};
 
-/// "AppDown · app-2": what a notification or a group of alerts is about; empty where the event does not say it.
+/// Returns a title such as "AppDown · app-2" for the notification or alert group of `event`, or an empty string if it
+/// names no alert.
 std::string alertTitle(const Event& event);
 
 } // namespace halab::app

@@ -15,6 +15,7 @@ constexpr int axisLength = 22, recentLeast = 4;
 constexpr double foldLength = 1.6, aroundChange = 1.3;
 constexpr std::size_t changesMax = 6;
 
+/// A visible range of the strip's axis. The time between two segments is folded.
 struct Stretch {
     double from = 0, to = 0;
 };
@@ -39,7 +40,7 @@ double lengthOf(const std::vector<Stretch>& stretches)
     return length;
 }
 
-/// As many of the changes as fit, the newest first. The recent scrapes get the rest.
+/// Returns segments that cover as many `changes` as fit, newest first. The remaining length goes to the recent scrapes.
 std::vector<Stretch> axisFor(std::vector<double> changes)
 {
     std::ranges::sort(changes);

@@ -1,6 +1,6 @@
 #pragma once
 
-// Who has scraped whom, and when: the strips of samples and the counts of scrapes, for any moment of a run.
+// Records all scrapes, to provide the sample strips and scrape counts for any time in a run.
 
 #include "gui/views/topology/picture_state.h"
 
@@ -14,38 +14,40 @@ namespace halab::app {
 
 class ScrapeHistory {
 public:
-    static constexpr std::size_t seriesMax = 64; ///< pairs of a server and a target; further ones are left out
-    static constexpr std::size_t scrapesMax = 4096; ///< of a pair; the oldest go, and the count stays right
+    static constexpr std::size_t seriesMax = 64; ///< Limit on server and target pairs. Further pairs are ignored.
+    /// Limit per pair. The oldest are dropped, but the total stays correct.
+    static constexpr std::size_t scrapesMax = 4096;
 
     void add(const Event& event);
 
-    /// Of the successful ones.
+    /// Returns the number of successful scrapes of `target` by `server` up to `moment`.
     int count(const std::string& server, const std::string& target, Time moment) const;
-    /// The one of `targets` that went down last; empty if none did.
+    /// Returns the target that went down most recently, or an empty string if none did.
     std::string lastDown(const std::vector<std::string>& targets, Time moment) const;
-    /// One for each of `servers`. They show the last scrapes, and those around the last gaps and failures.
+    /// Returns one strip per server, with the latest scrapes and those around the latest gaps and failures.
     std::vector<SampleStrip> strips(
         const std::vector<std::string>& servers, const std::string& target, Time moment) const;
 
 private:
     struct Scrape {
         Time at = zeroTime;
-        Time wentDown = zeroTime; ///< the last time until then
-        int count = 0; ///< of the successful ones until then
+        Time wentDown = zeroTime; ///< When the target last went down, as of this scrape.
+        int count = 0; ///< Running total, including this scrape.
         bool isUp = true;
-        bool isChange = false; ///< it has another result than the one before, or stands at a gap
+        bool isChange = false; ///< The result differs from the previous one, or the scrape borders a gap.
     };
+    /// The scrapes of one target by one server.
     struct Series {
         std::deque<Scrape> scrapes;
-        bool isInterrupted = false; ///< its server went away after the last one
+        bool isInterrupted = false; ///< The server was stopped, killed or paused after its last scrape.
     };
     using Scrapes = std::deque<Scrape>::const_iterator;
 
     void addScrape(const Event& event);
-    /// Those until `moment`.
+    /// Returns the range of scrapes up to and including `moment`.
     std::pair<Scrapes, Scrapes> until(const std::string& server, const std::string& target, Time moment) const;
 
-    std::map<std::pair<std::string, std::string>, Series> m_series; ///< by server and target
+    std::map<std::pair<std::string, std::string>, Series> m_series; ///< Keyed by server and target.
 };
 
 } // namespace halab::app

@@ -21,12 +21,12 @@ namespace halab::app {
 
 namespace {
 
-constexpr int shadow = 5; ///< around the banner, within the widget
-constexpr int aboveBanner = 10; ///< to the upper edge of the picture
-/// From large to small, where the picture is low or the text is long.
+constexpr int shadow = 5; ///< In pixels, inside the widget's bounds.
+constexpr int aboveBanner = 10; ///< Pixels from the top of the topology view.
+/// Tried in order until the banner fits a short view or a long text.
 constexpr std::array letterSizes{1.0, 0.92, 0.85, 0.78, 0.72};
 constexpr qreal sentenceSize = 1.38, moreSize = 1.08;
-/// Of the picture's height, at most.
+/// Maximum banner height as a fraction of the topology view's height.
 constexpr qreal highestShare = 0.24;
 
 bool speaksOf(const std::string& sentence, const lab::NodeView& node)
@@ -34,7 +34,8 @@ bool speaksOf(const std::string& sentence, const lab::NodeView& node)
     return QString::fromStdString(sentence).contains(QString::fromStdString(node.name), Qt::CaseInsensitive);
 }
 
-/// What a sentence may speak of: the step, who is there, what a receiver got last, and which links are cut.
+/// Returns a fingerprint of the facts that `sentence` may depend on: the step, the node states, the notification counts
+/// of the receivers it mentions, and the cut links.
 std::string situationOf(const lab::Snapshot& snapshot, const std::string& sentence)
 {
     std::string out = std::to_string(snapshot.guide.currentStep);
@@ -52,7 +53,7 @@ std::string situationOf(const lab::Snapshot& snapshot, const std::string& senten
 
 bool isWaiting(const lab::NodeView& node) { return node.waitFraction >= 0; }
 
-/// Where the first sentence ends, outside of any emphasis.
+/// Returns the offset just past the first sentence, ignoring punctuation inside emphasis or code markup.
 std::size_t firstSentence(const std::string& text)
 {
     int marks = 0;
@@ -104,20 +105,21 @@ void SentenceBanner::setLive(bool live)
 
 QString SentenceBanner::sentence() const { return isHidden() ? QString() : accessibleName(); }
 
-/// The exercise's words stay until others come, or until they are old or not true any more.
+/// Keeps the narration visible until it is replaced, expires or no longer matches the lab's state.
 void SentenceBanner::showSnapshot(const lab::Snapshot& snapshot)
 {
-    constexpr Duration settles = std::chrono::milliseconds{1500}; ///< of the lab: at ×20 much may happen in a second
+    /// In lab time, because at ×20 speed a lot can happen in one real second.
+    constexpr Duration settles = std::chrono::milliseconds{1500};
     constexpr int staysMs = 40'000;
     if (std::exchange(m_isResuming, snapshot.guide.isCatchingUp()) &&
-        !m_isResuming) { // it was about what the lab has played
+        !m_isResuming) { // the narration refers to the replayed part
         m_narration = snapshot.guide.narration;
         m_narrationNumber = snapshot.guide.narrationNumber;
         m_isOver = true;
         return tell();
     }
     if (std::exchange(m_narrationNumber, snapshot.guide.narrationNumber) != snapshot.guide.narrationNumber ||
-        m_narration != snapshot.guide.narration) { // another run counts from the beginning
+        m_narration != snapshot.guide.narration) { // a new run restarts the numbering
         m_narration = snapshot.guide.narration;
         m_told.start();
         m_toldAt = snapshot.now;
@@ -152,14 +154,14 @@ void SentenceBanner::tell()
     if (reason.text.empty())
         return say(m_isOver ? std::string() : m_narration, false);
     if (!m_controller.snapshot())
-        return tellProgress(0); // it is not so yet
+        return tellProgress(0); // the run has not been restored yet
     say(reason.text, true);
     setAccessibleName(
         (reason.byLab ? tr("The exercise pauses here: %1") : tr("The lab is paused: %1")).arg(accessibleName()));
     Q_EMIT said(accessibleName());
 }
 
-/// Until a run is back there is nothing that could go on.
+/// Omits the Continue button, because the run cannot continue until it is restored.
 void SentenceBanner::tellProgress(double done)
 {
     const auto text = m_controller.pauseReason().text.empty() ? tr("The lab is playing the exercise: %1 %")
@@ -177,7 +179,7 @@ void SentenceBanner::say(const std::string& text, bool canGoOn)
     const auto end = firstSentence(text);
     auto first = text.substr(0, end);
     if (first.ends_with('.') && !first.ends_with(".."))
-        first.pop_back(); // a headline has none
+        first.pop_back(); // headlines have no full stop
     const auto rest = end < text.size() ? text.substr(end + 1) : std::string();
     for (const auto& [label, words] : {std::pair(m_sentence, first), std::pair(m_more, rest)}) {
         showLabText(label, words);
@@ -198,7 +200,8 @@ void SentenceBanner::dress(qreal letters)
 
 int SentenceBanner::pad() const { return qRound(Theme::letter() * m_letters); }
 
-/// Of two sentences as exercises have them. What is said changes, and the picture stays where it is.
+/// Returns the height of two typical sentences. It doesn't depend on the current text, so the diagram doesn't move when
+/// that changes.
 int SentenceBanner::usualHeight(int width) const
 {
     constexpr int letters = 58;
@@ -228,7 +231,7 @@ void SentenceBanner::arrange()
 {
     constexpr int widestLetters = 66;
     const QRect over = m_canvas.geometry();
-    const bool isOverPicture = m_canvas.currentWidget() == &m_picture; // which must not move when a panel opens
+    const bool isOverPicture = m_canvas.currentWidget() == &m_picture; // the diagram must not move when a panel opens
     const int room = std::min((isOverPicture ? m_picture.widthBesidePanel() : over.width()) - 4 * aboveBanner,
         widestLetters * Theme::letter());
     int usual = 0;

@@ -1,8 +1,8 @@
 #pragma once
 
-// Lies over the picture, at its top, and says large what happens now: the exercise's own words, or why time stands
-// still, with a button that lets it go on. The picture keeps room for it, also while there is nothing to say: it covers
-// no card, and nothing moves when it comes and goes.
+// A banner over the top of the topology view that shows the exercise's narration, or the reason for a pause with a
+// Continue button. The view reserves space for it even while it is hidden, so it never covers a card and nothing moves
+// when it appears.
 
 #include "exercise/snapshot.h"
 
@@ -25,16 +25,16 @@ class SentenceBanner : public QFrame {
     Q_OBJECT
 
 public:
-    /// `canvas` has the picture, and what stands in its place. The banner becomes its sibling.
+    /// `canvas` holds the topology view and its alternatives. The banner becomes a sibling of `canvas`.
     SentenceBanner(LabController& controller, QStackedWidget& canvas, TopologyView& picture);
 
-    /// While the past is shown, it would speak of another moment.
+    /// Hides the banner while the past is shown, because its text describes the present.
     void setLive(bool live);
-    /// What it says now; empty: it is not there.
+    /// Returns the displayed text, or an empty string if the banner is hidden.
     QString sentence() const;
 
 Q_SIGNALS:
-    /// Why time stands still, for those who do not see it.
+    /// Emitted with the reason for a pause, for screen readers.
     void said(const QString& text);
 
 protected:
@@ -58,16 +58,16 @@ private:
     TopologyView& m_picture;
     QLabel *m_sentence, *m_more;
     QPushButton* m_goOn;
-    std::string m_narration; ///< the exercise's last words
+    std::string m_narration; ///< The exercise's latest narration.
     std::uint64_t m_narrationNumber = 0;
-    std::string m_situation; ///< of the nodes and links when these were said
-    std::vector<std::string> m_waiting; ///< of the nodes that they speak of: these waited for their turn
+    std::string m_situation; ///< Fingerprint of the nodes and links shortly after m_narration appeared.
+    std::vector<std::string> m_waiting; ///< Nodes mentioned in m_narration that were in their peer wait at that time.
     QElapsedTimer m_told;
-    Time m_toldAt = zeroTime; ///< in the lab
-    bool m_isOver = false; ///< they are about something that has passed
-    bool m_isResuming = false; ///< the lab brings a step back
+    Time m_toldAt = zeroTime;
+    bool m_isOver = false;
+    bool m_isResuming = false; ///< The lab is catching up to restore a step.
     bool m_isLive = true;
-    qreal m_letters = 1; ///< of the theme's
+    qreal m_letters = 1; ///< Relative to the banner's full font size.
 };
 
 } // namespace halab::app

@@ -14,24 +14,26 @@ namespace halab::app {
 
 namespace state_form_detail {
 
-/// From roomy to tight.
+/// A card variant and density to try. The table below goes from spacious to tight.
 struct Try {
     CardForm::Kind kind;
     qreal letters;
-    qreal gap; ///< between two columns, at least
+    qreal gap; ///< Minimum gap between columns.
 };
 constexpr auto full = CardForm::Kind::Full, low = CardForm::Kind::Low;
 constexpr std::array<Try, 7> stateTries{{{full, 1.08, 60}, {full, 1, 46}, {full, 0.94, 34}, {low, 1, 46},
     {full, 0.88, 24}, {low, 0.94, 34}, {low, 0.88, 24}}};
-constexpr qreal leastStateLetters = 11; ///< of the letters that the others are measured by
-// In letters.
+constexpr qreal leastStateLetters = 11; ///< Minimum size of the base font, from which the other fonts are derived.
+// Sizes in em.
 constexpr qreal widestCard = 18, widestPhone = 14.5, widestTarget = 12;
-constexpr qreal gossipGap = 2.9, rowGap = 1; ///< between Alertmanagers an entry travels, and a cut has its mark
+/// Alertmanagers need a larger gap, for travelling log entries and the marker of a cut link.
+constexpr qreal gossipGap = 2.9, rowGap = 1;
 constexpr int callsLeast = 2, callsMost = 4;
 
 qreal widthOf(const QFont& font, const QString& text) { return QFontMetricsF(font).horizontalAdvance(text) + 1; }
 
-/// Measures all that a card may have to say, now and later: it would jump while the words change.
+/// Computes card widths that also fit any text that a card may show later, so that cards don't resize when their text
+/// changes.
 class Widths {
 public:
     Widths(const lab::picture::Plan& plan, const PictureState& state, const CardForm& form)
@@ -52,7 +54,7 @@ public:
     }
 
 private:
-    /// Without the time, which goes first where there is no room.
+    /// Drops the timestamp, which is the first thing omitted when space is short.
     static QString firstClause(const QString& text) { return text.section(QStringLiteral(" · "), 0, 0); }
 
     qreal fromPeer() const
@@ -99,7 +101,7 @@ private:
     StateMeasures m_measures;
 };
 
-/// Of a card with state. A phone has room for so many calls.
+/// Returns the height of a card with state. A phone gets space for `notificationCount` notifications.
 qreal heightOf(const lab::NodeView& node, const HeldState& card, const CardForm& form, int calls)
 {
     const StateMeasures m(form);
@@ -109,7 +111,7 @@ qreal heightOf(const lab::NodeView& node, const HeldState& card, const CardForm&
     return form.card.height() + m.heightOf(card) - (lacksPill ? form.pillHeight() : 0);
 }
 
-/// The cards get a part of the spare width, and the lines the rest.
+/// Gives part of the `spare` width to the cards and leaves the rest for the links.
 void widen(const lab::picture::Plan& plan, const PictureState& state, qreal spare, StateForm& out)
 {
     constexpr qreal forCards = 0.55;

@@ -24,7 +24,7 @@ template <class Wanted> std::vector<std::string> scrapedNodes(const lab::Snapsho
     return out;
 }
 
-/// Those that count who scrapes them: the apps, or in a lab without apps the Alertmanagers.
+/// Returns the nodes whose cards show scrape counts: the apps, or the Alertmanagers in a lab without apps.
 std::vector<std::string> countingNodes(const lab::Snapshot& snapshot)
 {
     auto apps = scrapedNodes(snapshot,
@@ -77,7 +77,8 @@ PictureState StateHistory::at(const lab::Snapshot& snapshot, const lab::PictureP
     return out;
 }
 
-/// The strips are about the target that went down last: that is what a lesson is about.
+/// Adds the scrape counts and sample strips. The strips show the target that went down last, since that is the subject
+/// of the lesson.
 void StateHistory::addSamples(const lab::Snapshot& snapshot, PictureState& out) const
 {
     using namespace state_history_detail;

@@ -1,7 +1,8 @@
 #pragma once
 
-// The state that the picture shows, for any moment of a run. It knows nothing but the events that it was given, so it
-// is the same live, in the past and in a recording. It keeps them for itself: the table of events forgets old scrapes.
+// Reconstructs the node state that the topology view displays, for any time in a run. It depends only on the events it
+// is given, so live runs, the past and recordings all look the same. It stores its own history because the event table
+// discards old scrapes.
 
 #include "exercise/snapshot.h"
 #include "gui/views/topology/gossip_history.h"
@@ -17,13 +18,14 @@ namespace halab::app {
 
 class StateHistory {
 public:
-    /// In the order of the trace.
+    /// Records `events`, which must be in trace order.
     void add(const std::vector<Event>& events);
     void clear() { *this = {}; }
 
-    /// What the step of that moment wants to be shown. Before the first step and after the last, it is that one.
+    /// Returns the parts of the state that the step active at `moment` displays. Uses the first step before the start,
+    /// and the last step after the end.
     lab::PictureParts partsAt(const lab::GuideView& guide, Time moment) const;
-    /// At the moment of `snapshot`, for its nodes.
+    /// Returns the requested `parts` of the state of the snapshot's nodes, at the snapshot's time.
     PictureState at(const lab::Snapshot& snapshot, const lab::PictureParts& parts) const;
 
 private:
@@ -32,7 +34,7 @@ private:
     ScrapeHistory m_scrapes;
     GossipHistory m_gossip;
     PhoneHistory m_phones;
-    std::map<std::string, Time> m_stepStarts; ///< by the steps' ids
+    std::map<std::string, Time> m_stepStarts; ///< Keyed by step ID.
 };
 
 } // namespace halab::app

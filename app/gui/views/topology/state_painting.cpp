@@ -24,11 +24,11 @@ QRectF squareAt(const QPointF& centre, qreal side)
     return {centre.x() - side / 2, centre.y() - side / 2, side, side};
 }
 
-/// Each kind differs in its edge and its sign, not only in its colour.
+/// The appearance of one kind of notification. Kinds differ in border and icon as well as in colour.
 struct CallLook {
     QColor color, ground;
     Qt::PenStyle edge = Qt::NoPen;
-    std::optional<Symbol> symbol = {}; ///< none: the envelope
+    std::optional<Symbol> symbol = {}; ///< std::nullopt draws the envelope.
 };
 
 CallLook lookOfCall(PhoneCall::Kind kind)
@@ -62,7 +62,8 @@ CallLook lookOfCall(PhoneCall::Kind kind)
 
 void drawServerMark(QPainter& painter, const QPointF& at, qreal size, int mark)
 {
-    constexpr std::array<qsizetype, 4> hues{2, 0, 5, 8}; // of a chart's lines: none looks like an alert
+    // indexes of chart line colours that cannot be mistaken for an alert
+    constexpr std::array<qsizetype, 4> hues{2, 0, 5, 8};
     const auto& colors = Theme::instance().colors();
     const auto place = std::size_t(std::max(mark, 0)) % hues.size();
     const auto color = colors.lines.value(hues.at(place), colors.scrape);
@@ -147,7 +148,7 @@ void StatePainter::paintBand(const QRectF& box, const lab::NodeView& node)
         Theme::instance().readable(isActive ? colors.gossip : colors.muted, colors.panel));
 }
 
-/// The last calls, the newest at the right.
+/// Paints icons for the latest notifications, with the newest on the right.
 void StatePainter::paintSigns(const QRectF& box, const Phone& phone)
 {
     using namespace state_painting_detail;
@@ -177,7 +178,7 @@ void StatePainter::paintSign(const QPointF& at, const PhoneCall& call)
             call.saysResolved ? Glyph::NotificationResolved : Glyph::NotificationFiring);
 }
 
-/// As a graph of `up`: a failed scrape lies lower.
+/// Paints the strip like a graph of `up`, with failed scrapes lower than successful ones.
 void StatePainter::paintStrip(const QRectF& ground, const SampleStrip& strip, int mark)
 {
     using namespace state_painting_detail;
@@ -295,7 +296,7 @@ void StatePainter::paintPhone(const QRectF& box, const lab::NodeView& node)
         write(lowered(rest, 2 - m.air), StateText::earlier(earlier), m.plain, muted, Qt::AlignHCenter);
 }
 
-/// Arcs at its upper corners. They stand still: nothing has to be painted while it rings.
+/// Paints arcs at the phone's upper corners. They aren't animated, so ringing needs no repaints.
 void StatePainter::paintRinging(const QRectF& box)
 {
     constexpr int degree = 16;
@@ -334,7 +335,7 @@ void StatePainter::paintCall(const QRectF& box, const PhoneCall& call)
     const auto look = lookOfCall(call.kind);
     m_painter.setPen(QPen(look.color, 1.5, look.edge));
     m_painter.setBrush(look.ground);
-    if (call.kind == PhoneCall::Kind::Duplicate) // one lies on another
+    if (call.kind == PhoneCall::Kind::Duplicate) // drawn as a stack of two
         m_painter.drawRoundedRect(box.adjusted(3, 3, -3, 3), stateRadius, stateRadius);
     m_painter.drawRoundedRect(box, stateRadius, stateRadius);
     const QRectF words = box.adjusted(m.air, m.air * 0.75, -m.air + 1, 0);

@@ -1,6 +1,6 @@
 #pragma once
 
-// How the state of a node is painted: below the head of its card, or as a phone.
+// Paints a node's internal state, either below the header of its card or as a phone.
 
 #include "gui/views/topology/state_form.h"
 
@@ -8,18 +8,20 @@
 
 namespace halab::app {
 
-/// Each Prometheus has its own shape and colour: for its samples, its counts and its scrapes on their way.
+/// Draws the marker of a Prometheus. Each server has its own shape and colour, used for its samples, counts and scrapes
+/// in flight.
 void drawServerMark(QPainter& painter, const QPointF& at, qreal size, int mark);
 
 class StatePainter {
 public:
     StatePainter(QPainter& painter, const CardForm& form, const PictureState& state);
 
-    /// `box` is as high as StateMeasures::heightOf() says.
+    /// Paints all parts of the node's state. The height of `box` must be StateCardMetrics::heightOf().
     void paintParts(const QRectF& box, const lab::NodeView& node);
-    /// `box` is the whole card.
+    /// Paints a receiver as a phone that fills the entire card `box`.
     void paintPhone(const QRectF& box, const lab::NodeView& node);
-    /// One line, for a projector or a narrow picture: the strip, the newest record, or the signs of the last calls.
+    /// Paints a one-line summary for a projector or a narrow view: the sample strip, the newest record, or icons for
+    /// the latest notifications.
     void paintBand(const QRectF& box, const lab::NodeView& node);
 
     static qreal bandHeight(const CardForm& form) { return form.em() * 1.45; }
@@ -34,7 +36,8 @@ private:
     void paintCall(const QRectF& box, const PhoneCall& call);
     void paintSigns(const QRectF& box, const Phone& phone);
     void paintSign(const QPointF& at, const PhoneCall& call);
-    /// One line at the top of `box`. What has no room loses its last clause, and a name then its middle.
+    /// These draw one line at the top of `box`. Text that doesn't fit loses its trailing clauses; a name is then elided
+    /// in the middle.
     void write(const QRectF& box, const QString& text, const QFont& font, const QColor& color,
         Qt::Alignment align = Qt::AlignLeft);
     void writeName(const QRectF& box, const QString& name, const QFont& font, const QColor& color);

@@ -1,6 +1,6 @@
 #pragma once
 
-// The words for what nodes hold (picture_state.h): those on the cards, and the same for a screen reader.
+// Formats the nodes' internal state (topology_state.h) for the cards and for screen readers.
 
 #include "exercise/cluster_view.h"
 #include "gui/views/topology/picture_state.h"
@@ -20,7 +20,7 @@ public:
 
     static QString logHeading();
     static QString silencesHeading();
-    /// In the place of the newest record, where there is none.
+    /// These return the placeholder that is shown if there is no record.
     static QString noEntry(const StoredRecords& log);
     static QString noSilence(const StoredRecords& silences);
     static QString recordTitle(const StoredRecord& record); ///< "resolved: AppDown · app"
@@ -32,15 +32,15 @@ public:
     static QString callTitle(const PhoneCall& call);
     static QString callKind(const PhoneCall& call, const PictureState& state); ///< "duplicate · 00:24"
     static QString callSender(const PhoneCall& call);
-    static QString earlier(int count); ///< of the notifications for which a phone has no room
+    static QString earlier(int count); ///< "and 3 earlier", for notifications that don't fit on the phone
     static QString noHeartbeat();
     static QString since(Time at, Time start);
 
-    /// All that the picture shows of a node's state, in sentences; empty if it shows nothing.
+    /// Returns sentences that describe all displayed state of `node`, or an empty string if there is none.
     static QString spoken(const PictureState& state, const lab::NodeView& node);
 };
 
-/// Its process is not there, so it holds no log and no silences.
+/// Returns true if the node is stopped, killed or failed, and so holds no notification log or silences.
 bool isGone(const lab::NodeView& node);
 
 } // namespace halab::app

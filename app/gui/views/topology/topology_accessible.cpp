@@ -8,12 +8,12 @@ namespace halab::app {
 
 namespace {
 
-/// A card of the picture; after the cards, its zones and machines, and then its links.
+/// The accessible interface of one element of the topology view. Cards come first, then zones and machines, then links.
 class PictureNode : public AccessibleItem<TopologyView>, public QAccessibleActionInterface {
 public:
     using AccessibleItem::AccessibleItem;
 
-    /// A larger cluster lists none: there L walks through the links of the selected node.
+    /// With more links than this, none are listed; the L key still cycles through those of the selected node.
     static constexpr std::size_t linksMax = 60;
 
     static int countIn(const TopologyView& view)
@@ -81,7 +81,7 @@ public:
 private:
     QRectF boxInView() const
     {
-        constexpr qreal reach = 8; // around the point between the ends of a link
+        constexpr qreal reach = 8; // half the size of the box around a link's midpoint
         const auto boxOf = [this](const std::string& node) { return view()->cardOf(QString::fromStdString(node)); };
         if (const auto* line = link())
             return QRectF(-reach, -reach, 2 * reach, 2 * reach)

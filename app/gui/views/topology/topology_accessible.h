@@ -1,9 +1,11 @@
 #pragma once
 
+// Screen reader support for TopologyView.
+
 namespace halab::app {
 
-/// Has screen readers see the picture as a list of its nodes and links, which can be chosen and whose menus can be
-/// opened. Once is enough, more do no harm.
+/// Exposes TopologyView to screen readers as a list of nodes and links that can be selected and whose menus can be
+/// opened. Safe to call more than once.
 void installTopologyAccessible();
 
 } // namespace halab::app

@@ -1,5 +1,5 @@
-// How the nodes of the picture are painted: as cards, as shapes with their names below where cards have no room, and
-// targets as circles.
+// The part of TopologyView that paints nodes: as cards, as icons with a name if cards don't fit, or as circles for
+// scrape targets.
 
 #include "gui/kit/theme/shapes.h"
 #include "gui/kit/theme/theme.h"
@@ -29,7 +29,7 @@ QString positionOf(const lab::NodeView& view)
     return view.kind == lab::NodeKind::Alertmanager && view.position >= 0 ? QString::number(view.position) : QString();
 }
 
-/// The words of a card, with what another view has to say of its node.
+/// Returns a card's texts, with the pill replaced by the text of `mark` if another view has set one.
 CardTexts markedTexts(const lab::NodeView& view, const NodeMark& mark)
 {
     auto texts = cardTexts(view);
@@ -62,7 +62,7 @@ void TopologyView::paintNode(QPainter& painter, const lab::NodeView& view) const
 
 qreal TopologyView::settledShare(const lab::NodeView& view) const
 {
-    // How long settling takes depends on what gossip brings; the ring nears the end without promising it.
+    // The settling time depends on gossip, so the progress ring approaches completion without reaching it.
     const double past = m_snapshot ? secondsSince(m_snapshot->now, view.stateSince) : 0;
     return 1 - std::exp(-past / 3.5);
 }
@@ -76,13 +76,13 @@ void TopologyView::paintCard(QPainter& painter, const lab::NodeView& view) const
     const auto mark = m_marks.value(name);
     const auto texts = markedTexts(view, mark);
     paintGround(painter, box, view, cardRadius);
-    if (const auto* state = shownStateOf(view.name)) { // the rest is its head
+    if (const auto* state = shownStateOf(view.name)) { // the area above the state is the header
         const qreal head = box.height() - StateMeasures(m_form).heightOf(*state);
         StatePainter(painter, m_form, m_state).paintParts(box.adjusted(m_form.pad(), head, -m_form.pad(), 0), view);
         box.setHeight(head);
     }
     box = paintBand(painter, box, view);
-    // A low card has one line, and missing peers say more than "no alerts".
+    // A compact card has only one line, and missing peers matter more than "no alerts".
     const bool isFull = m_form.kind == CardForm::Kind::Full;
     const bool lacksPeers = !isFull && view.badge.empty() && mark.text.isEmpty() && view.members < view.membersExpected;
     const bool hasPill = !texts.pill.isEmpty() && !m_isStill && !lacksPeers, hasRole = isFull || !hasPill;
@@ -131,7 +131,7 @@ void TopologyView::paintPhone(QPainter& painter, const lab::NodeView& view) cons
     paintChip(painter, box, view);
 }
 
-/// The name, and what is most worth knowing of the node in one or two lines.
+/// Paints a projector card: the name, and the node's most important status in one or two lines.
 void TopologyView::paintLarge(QPainter& painter, const lab::NodeView& view) const
 {
     const auto name = QString::fromStdString(view.name);
@@ -201,7 +201,7 @@ void TopologyView::paintJob(QPainter& painter, const lab::NodeView& view) const
     paintChip(painter, box, view);
 }
 
-/// On the card's upper edge: what is special about the node.
+/// Paints a tag with the node's special properties on the card's upper edge.
 void TopologyView::paintChip(QPainter& painter, const QRectF& box, const lab::NodeView& view) const
 {
     const auto text = shownLine(lab::picture::marksOf(view));
@@ -235,7 +235,7 @@ void TopologyView::paintTarget(QPainter& painter, const lab::NodeView& view) con
         halo.setAlphaF(isSelected && hasFocus() ? 0.6F : 0.25F);
         painter.setPen(QPen(halo, 4));
         painter.setBrush(Qt::NoBrush);
-        painter.drawEllipse(rim.adjusted(1, 1, -1, -1)); // its name begins right below
+        painter.drawEllipse(rim.adjusted(1, 1, -1, -1)); // stay inside, as the name is directly below
     }
     const qreal wide = card.width() + 8;
     const auto write = [&](const FittedText& fitted, const QFont& font, const QColor& color, qreal top) {
@@ -266,9 +266,9 @@ void TopologyView::paintGround(QPainter& painter, const QRectF& box, const lab::
         halo.setAlphaF(0.3F);
         painter.setPen(QPen(halo, 4));
         painter.setBrush(Qt::NoBrush);
-        const qreal out = m_form.kind == CardForm::Kind::Shape ? 1 : 3; // a shape has its name right below
+        const qreal out = m_form.kind == CardForm::Kind::Shape ? 1 : 3; // an icon has its name directly below
         painter.drawRoundedRect(box.adjusted(-out, -out, out, out), radius + out, radius + out);
-    } else if (!gone && plan().bundles.empty()) { // the shadows of many cards take too long
+    } else if (!gone && plan().bundles.empty()) { // shadows are too slow for a large cluster
         constexpr int depth = 4;
         painter.setPen(Qt::NoPen);
         painter.setBrush(QColor(0, 0, 0, 6));

@@ -1,4 +1,4 @@
-// What a mouse, a finger and the keyboard do in the picture of the cluster.
+// Mouse, touch and keyboard handling of TopologyView.
 
 #include "gui/kit/theme/shapes.h"
 #include "gui/kit/widgets/shown_text.h"
@@ -21,7 +21,7 @@ namespace halab::app {
 
 namespace topology_input_detail {
 
-constexpr qreal lineReach = 7; ///< pixels beside a line that count as on it
+constexpr qreal lineReach = 7; ///< Maximum distance in pixels at which a click still hits a line.
 
 QMenu* makeList(QWidget* parent, const char* name)
 {
@@ -50,7 +50,8 @@ std::string TopologyView::cardAt(const QPointF& position) const
     return {};
 }
 
-/// The node of a plain card or of a dot; empty beside the dots of many nodes.
+/// Returns the node whose card or dot is at `position`. Returns an empty string if there is none, including between the
+/// dots of a multi-node card.
 QString TopologyView::nodeAt(const QPointF& position) const
 {
     const auto card = cardAt(position);
@@ -64,7 +65,7 @@ QString TopologyView::nodeAt(const QPointF& position) const
     return {};
 }
 
-/// The innermost one.
+/// Returns the innermost zone or machine frame at `position`, or nullptr. With `titleOnly`, only titles are hit.
 const lab::picture::Frame* TopologyView::frameAt(const QPointF& position, bool byTitle) const
 {
     const auto& frames = m_scene.layout.frames;
@@ -74,7 +75,7 @@ const lab::picture::Frame* TopologyView::frameAt(const QPointF& position, bool b
     return nullptr;
 }
 
-/// The lab's links behind the lines of the picture that `wanted` accepts, each pair of nodes once.
+/// Returns the lab's links whose drawn line `accepts` matches, one per pair of nodes.
 std::vector<lab::LinkView> TopologyView::linksBehind(const std::function<bool(const lab::LinkView&)>& wanted) const
 {
     std::vector<lab::LinkView> links;
@@ -85,7 +86,7 @@ std::vector<lab::LinkView> TopologyView::linksBehind(const std::function<bool(co
     return links;
 }
 
-/// Of the nearest line. A bundle gives those of the card whose branch is nearest.
+/// Returns the links represented by the nearest line. For a bundle, returns those of the card whose branch is nearest.
 std::vector<lab::LinkView> TopologyView::linksAt(const QPointF& position) const
 {
     using namespace topology_input_detail;
@@ -199,7 +200,7 @@ void TopologyView::mousePressEvent(QMouseEvent* event)
     Q_EMIT nodePressed(name);
 }
 
-/// A node follows the pointer; from anywhere else the picture does.
+/// Drags the pressed node, or pans the view if no movable node was pressed.
 void TopologyView::dragTo(const QPointF& position)
 {
     if (!m_press->isDrag && (position - m_press->from).manhattanLength() < QApplication::startDragDistance())
@@ -238,7 +239,7 @@ void TopologyView::mouseReleaseEvent(QMouseEvent* event)
         Q_EMIT nodeDropped(press->node, QString::fromStdString(frame->name));
 }
 
-/// Beside the nodes. The right button finds a frame anywhere in it.
+/// Handles a click that didn't hit a node. A right click hits a frame anywhere inside it, not only on its title.
 void TopologyView::click(const QPointF& position, bool forMenu)
 {
     const auto at = mapToGlobal(position.toPoint());
@@ -280,7 +281,7 @@ QString TopologyView::nodeTip(const lab::NodeView& view) const
     return lines.join(u'\n');
 }
 
-/// Empty where there is nothing to click.
+/// Returns an empty string if there is nothing to click at `position`.
 QString TopologyView::tipAt(const QPointF& position) const
 {
     const auto node = std::ranges::find(m_snapshot->nodes, nodeAt(position).toStdString(), &lab::NodeView::name);
@@ -340,15 +341,15 @@ void TopologyView::moveSelection(const QPointF& direction)
     if (selected == places.end())
         return select(plan().nodes.front().name);
     const qreal detour =
-        direction.x() != 0 ? 0.25 : 2; // sideways the next column comes first, however high its cards are
+        direction.x() != 0 ? 0.25 : 2; // horizontally, prefer the next column regardless of vertical offset
     const std::string* best = nullptr;
     qreal bestCost = 0;
     for (const auto& [name, place] : places) {
         const QPointF delta = pointOf(place.card.middle()) - pointOf(selected->second.card.middle());
         const qreal along = QPointF::dotProduct(delta, direction);
         const qreal cost = std::round(along + detour * std::abs(delta.x() * direction.y() - delta.y() * direction.x()));
-        const qreal row = std::min(selected->second.card.height, place.card.height); // a phone is higher than a row
-        const qreal least = direction.x() != 0 ? 1 : row / 2; // not a card of the same row
+        const qreal row = std::min(selected->second.card.height, place.card.height); // a phone is taller than a row
+        const qreal least = direction.x() != 0 ? 1 : row / 2; // skip cards in the same row
         if (along > least && (!best || cost < bestCost)) {
             best = &name;
             bestCost = cost;
@@ -358,7 +359,7 @@ void TopologyView::moveSelection(const QPointF& direction)
         select(*best);
 }
 
-/// Of the selected node; after the last one the node itself.
+/// Cycles through the selected node's links, and returns to the node after the last one.
 void TopologyView::selectNextLink()
 {
     const auto card = cardName(m_selected);
@@ -372,7 +373,7 @@ void TopologyView::selectNextLink()
     selectPart(next == links.end() ? std::nullopt : std::optional(*next), {});
 }
 
-/// First the machine of the selected node, then all others in turn.
+/// Cycles through the frames, starting with the selected node's machine.
 void TopologyView::selectNextFrame()
 {
     const auto& frames = plan().frames;
@@ -387,7 +388,7 @@ void TopologyView::selectNextFrame()
     m_port->reveal(titleOf(next % frames.size()));
 }
 
-/// A link, a machine and a zone have nothing but their menus.
+/// Activates the selection or opens its menu. Links, machines and zones always open their menu.
 void TopologyView::openSelected(bool forMenu)
 {
     const auto* job = plan().jobOf(cardName(m_selected));

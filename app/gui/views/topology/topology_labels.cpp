@@ -1,4 +1,4 @@
-// What is written beside the links: where there is room for it.
+// The part of TopologyView that places and paints the fault labels beside links.
 
 #include "gui/kit/theme/shapes.h"
 #include "gui/kit/theme/theme.h"
@@ -18,13 +18,13 @@ namespace halab::app {
 namespace {
 
 constexpr qreal besideMark = 4;
-constexpr qreal besideCard = 5; ///< what a chosen node has around it
-/// With more of them words at each would hide the picture: only those of the node under the pointer are there.
+constexpr qreal besideCard = 5; ///< Leaves space for the outline of a selected node.
+/// With more faults than this, labels would hide the diagram, so only the hovered node's are shown.
 constexpr std::size_t faultsMax = 10;
 
 QFont faultFont(int line) { return line == 0 ? Theme::font(0.85, QFont::DemiBold) : Theme::font(0.85); }
 
-/// Words begin or end at their mark.
+/// Returns the alignment that keeps the text next to its marker.
 Qt::AlignmentFlag towards(const LabelRoom::Place& place)
 {
     return place.words.right() <= place.mark.left() ? Qt::AlignRight
@@ -39,7 +39,7 @@ bool isPair(const lab::LinkView& a, const lab::LinkView& b)
 
 } // namespace
 
-/// On all lines that are shown.
+/// Returns sample points along all visible lines.
 std::vector<QPointF> TopologyView::linePoints() const
 {
     constexpr int pieces = 24;
@@ -50,7 +50,8 @@ std::vector<QPointF> TopologyView::linePoints() const
     return points;
 }
 
-/// A fault holds for all that goes between two nodes: it is told once, a cut before anything else.
+/// A fault affects all traffic between two nodes, so each pair gets one label. A cut takes precedence over other
+/// faults.
 void TopologyView::placeLabels()
 {
     m_labels.clear();
@@ -84,7 +85,7 @@ void TopologyView::placeLabels()
     }
 }
 
-/// With less room only what has happened is written, then nothing: the mark is there, and the link's tooltip.
+/// If space is short, drops the second line and then all text. The marker and the link's tooltip remain.
 void TopologyView::placeFault(const lab::LinkView& link, LabelRoom& room, bool hasWords)
 {
     const auto path = pathOf(way(link));
@@ -101,7 +102,7 @@ void TopologyView::placeFault(const lab::LinkView& link, LabelRoom& room, bool h
     const QFontMetricsF metrics(faultFont(0));
     constexpr qreal markLines = 1.6;
     const qreal side = metrics.height() * markLines;
-    auto offTrunks = room; // a mark on a trunk would speak of all its links
+    auto offTrunks = room; // a marker on a trunk would appear to apply to all its links
     for (const auto& bus : m_scene.layout.buses)
         for (const auto& trunk : bus.trunk)
             offTrunks.take({.mark = rectOf(boundsOf(trunk).grown(2))});
@@ -118,21 +119,22 @@ void TopologyView::placeFault(const lab::LinkView& link, LabelRoom& room, bool h
     }
     if (!plan().bundles.empty() && !room.isFree(place.mark)) // the line itself shows the fault
         return;
-    for (auto& earlier : m_labels) // words give way to a mark
+    for (auto& earlier : m_labels) // markers take precedence over text
         if (earlier.place.words.intersects(place.mark))
             earlier = {.link = earlier.link, .place = {.mark = earlier.place.mark}, .lines = {}};
     room.take(place);
     m_labels.push_back({.link = link, .place = place, .lines = lines, .hasLoss = hasLoss});
 }
 
-/// A torn link, or a warning, with who did it and when.
+/// Paints a torn link or warning icon, with text that says who caused the fault and when.
 void TopologyView::paintFault(QPainter& painter, const LinkLabel& label) const
 {
     const auto& theme = Theme::instance();
     const auto color = label.link.cut ? theme.colors().alert : theme.colors().pending;
     const auto& [ring, words] = label.place;
     painter.setPen(Qt::NoPen);
-    if (!words.isNull() && (!plan().bundles.empty() || !plan().frames.empty())) { // they cannot keep off every line
+    // the text may cross lines, so give it a background
+    if (!words.isNull() && (!plan().bundles.empty() || !plan().frames.empty())) {
         painter.setBrush(theme.colors().canvas);
         painter.drawRoundedRect(words.adjusted(-2, 0, 2, 0), 4, 4);
     }

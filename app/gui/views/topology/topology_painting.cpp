@@ -1,5 +1,5 @@
-// How the picture of the cluster is painted: what stands still, and what travels over it. The nodes are in
-// topology_cards.cpp.
+// The part of TopologyView that paints the cached static layer and the moving messages on top of it. Nodes are painted
+// in topology_cards.cpp.
 
 #include "gui/kit/theme/shapes.h"
 #include "gui/kit/theme/theme.h"
@@ -22,7 +22,7 @@ namespace halab::app {
 namespace {
 
 constexpr qreal gridStep = 32;
-/// What a node has around its card: a shadow, a frame, a chip.
+/// Pixels by which a card's shadow, outline and chip can extend beyond it.
 constexpr qreal nodeRim = 14;
 
 } // namespace
@@ -57,7 +57,7 @@ void TopologyView::paintEvent(QPaintEvent* event)
     painter.drawRect(rect().adjusted(1, 1, -2, -2));
 }
 
-/// Its name, beside the pointer.
+/// Paints the dragged node's name beside the pointer.
 void TopologyView::paintDragged(QPainter& painter) const
 {
     const auto& colors = Theme::instance().colors();
@@ -74,7 +74,7 @@ void TopologyView::paintDragged(QPainter& painter) const
     painter.drawText(box, Qt::AlignCenter, name);
 }
 
-/// In the room that is kept for it.
+/// Paints a hint in the space reserved for the closed node panel.
 void TopologyView::paintPanelHint(QPainter& painter) const
 {
     const int em = Theme::letter();
@@ -126,7 +126,7 @@ void TopologyView::paintStale()
 void TopologyView::paintGrid(QPainter& painter, const QRectF& area) const
 {
     const auto& colors = Theme::instance().colors();
-    if (scale() < 0.6) // its dots would be a haze
+    if (scale() < 0.6) // the dots would blur together
         return;
     painter.setPen(QPen(colors.hairline, 1.6));
     const auto firstFrom = [](qreal edge) { return std::floor(edge / gridStep) * gridStep + gridStep / 2; };
@@ -137,7 +137,7 @@ void TopologyView::paintGrid(QPainter& painter, const QRectF& area) const
     painter.drawPoints(dots);
 }
 
-/// All that reaches into `area`.
+/// Paints the frames, lines, labels and nodes that intersect `area`.
 void TopologyView::paintStatic(QPainter& painter, const QRectF& area) const
 {
     paintFigures(painter, *m_figures, area);
@@ -149,7 +149,7 @@ void TopologyView::paintStatic(QPainter& painter, const QRectF& area) const
             paintNode(painter, view);
 }
 
-/// After each title: it opens a menu.
+/// Paints an arrow after each frame title to show that it opens a menu.
 void TopologyView::paintFrameSigns(QPainter& painter, const QRectF& area) const
 {
     for (std::size_t i = 0; i < plan().frames.size() && !m_isStill && !m_isReadOnly && !m_isFar; ++i) {
@@ -176,7 +176,7 @@ void TopologyView::showMessages(const std::vector<MovingGlyph>& messages)
     placeMessages();
     if (std::ranges::equal(before, m_flying, &Flying::looksLike))
         return;
-    constexpr std::size_t apartMax = 24; // a picture of many pieces takes longer than one that is painted whole
+    constexpr std::size_t apartMax = 24; // many small updates take longer than one full repaint
     if (before.size() + m_flying.size() > apartMax)
         return update();
     for (const auto* all : {&before, &std::as_const(m_flying)})
@@ -195,7 +195,7 @@ void TopologyView::placeMessages()
     for (const auto& glyph : m_glyphs) {
         const auto line =
             lineOf({.from = glyph.from.toStdString(), .to = glyph.to.toStdString(), .layer = glyph.layer});
-        // In a large cluster they would never rest, and hide the few that matter.
+        // In a large cluster, routine messages would be constant and hide the few that matter.
         const bool isRoutine = glyph.layer == lab::LinkLayer::Scrape || !glyph.isNews;
         if (isRoutine && !plan().bundles.empty() && m_hovered != line.from && m_hovered != line.to)
             continue;
@@ -204,7 +204,7 @@ void TopologyView::placeMessages()
         if (isLayerVisible(glyph.layer) && !isHidden && !way(line).empty())
             m_flying.push_back(placed(glyph, written));
     }
-    for (auto& one : m_flying) { // a name gives way to another packet
+    for (auto& one : m_flying) { // hide a label that would cover another message
         const auto isBelow = [&](const Flying& other) {
             constexpr qreal half = 6;
             return other.glyph.isNews && other.glyph.layer != lab::LinkLayer::Scrape &&
@@ -215,7 +215,7 @@ void TopologyView::placeMessages()
     }
 }
 
-/// A log entry or a silence, while the cards show where it lands.
+/// Returns true if `message` is a log entry or a silence and the cards currently display that kind of state.
 bool TopologyView::isStateOnItsWay(const MovingGlyph& message) const
 {
     return m_showsState &&
@@ -230,10 +230,10 @@ bool TopologyView::isLostAtCut(const MovingGlyph& message) const
     });
 }
 
-/// `written` are the words that stand already.
+/// Positions `message` and its label. `occupied` holds the labels placed so far, and is extended.
 TopologyView::Flying TopologyView::placed(const MovingGlyph& message, std::vector<QRectF>& written) const
 {
-    constexpr qreal middle = 0.5; // there it appears where nothing is to move
+    constexpr qreal middle = 0.5; // the fixed position for reduced motion, and where lost messages stop
     const qreal share =
         (Theme::instance().accessibility().lessMotion ? middle : std::clamp(message.progress, 0.0, 1.0)) *
         (isLostAtCut(message) ? middle : 1);
@@ -255,7 +255,7 @@ TopologyView::Flying TopologyView::placed(const MovingGlyph& message, std::vecto
         const auto times = QStringLiteral("×%1").arg(message.count);
         out.words = {out.at.x() + (isNamed ? 14 : 10), out.at.y() - metrics.height(),
             metrics.horizontalAdvance(times) + 2, metrics.height()};
-        if (coversCard(out.words)) // then on its other side
+        if (coversCard(out.words)) // try the other side
             out.words.moveRight(2 * out.at.x() - out.words.left());
         if (coversCard(out.words))
             out.words = {};
@@ -273,7 +273,7 @@ TopologyView::Flying TopologyView::placed(const MovingGlyph& message, std::vecto
     return out;
 }
 
-/// Around each letter, so that words can be read on the lines that they cross.
+/// Paints a background-coloured outline around each character, so that text stays legible where it crosses lines.
 static void paintHalo(QPainter& painter, const QRectF& place, const QString& words)
 {
     constexpr qreal around = 4;
@@ -293,13 +293,13 @@ void TopologyView::paintMessage(QPainter& painter, const Flying& message) const
     if (const int mark = m_state.markOf(glyph.from.toStdString());
         m_showsState && glyph.glyph == Glyph::Scrape && mark >= 0)
         return drawServerMark(painter, message.at, 9, mark);
-    if (!glyph.isNews && !isLostAtCut(glyph)) { // gossip tells everything several times
+    if (!glyph.isNews && !isLostAtCut(glyph)) { // dim gossip retransmissions
         painter.setOpacity(0.45);
         drawGlyph(painter, message.at, 9, glyph.glyph);
         painter.setOpacity(1);
         return;
     }
-    if (!isSmall && (glyph.isHeld || glyph.isAgain)) { // what one looks at while all else stands still
+    if (!isSmall && (glyph.isHeld || glyph.isAgain)) { // highlight a held or replayed message
         QColor halo = glyph.isAgain ? colors.accent : colors.pending;
         painter.setPen(QPen(halo, 2));
         halo.setAlphaF(0.18F);

@@ -1,4 +1,4 @@
-// What the picture of the cluster shows, and which parts of it have to be painted again.
+// The state, layout and invalidation logic of TopologyView.
 
 #include "gui/views/topology/topology_view.h"
 
@@ -19,10 +19,10 @@ namespace halab::app {
 
 namespace {
 
-/// What is painted around a card: its shadow, the frame of a chosen one, a chip on its edge.
+/// Pixels around a card for its shadow, selection outline and chip.
 constexpr qreal cardRim = 12;
 
-/// Whether a node's card would look the same: what only counts on is no news.
+/// Returns true if both nodes' cards look the same. Counters that aren't displayed are ignored.
 bool looksLike(const lab::NodeView& one, const lab::NodeView& other)
 {
     const auto shown = [](const lab::NodeView& node) {
@@ -30,7 +30,7 @@ bool looksLike(const lab::NodeView& one, const lab::NodeView& other)
         return std::make_tuple(node.stateText, node.badge, node.badgeKind, int(node.waitFraction * finely),
             node.position, node.turn, node.members, node.membersExpected, node.isGuest);
     };
-    return shown(one) == shown(other) && one.state != lab::NodeState::Settling; // that one turns on
+    return shown(one) == shown(other) && one.state != lab::NodeState::Settling; // the settling ring is animated
 }
 
 bool hasSameLines(const lab::picture::Plan& one, const lab::picture::Plan& other)
@@ -38,7 +38,7 @@ bool hasSameLines(const lab::picture::Plan& one, const lab::picture::Plan& other
     const auto line = [](const lab::LinkView& link) {
         return std::tie(link.from, link.to, link.layer, link.cut, link.degraded, link.fault, link.areStrangers);
     };
-    // Alertmanagers that know nobody have no line of gossip.
+    // An Alertmanager without peers has no gossip line.
     const auto node = [](const lab::NodeView& view) { return std::pair(view.state, view.members < 2); };
     return one.frames == other.frames && std::ranges::equal(one.links, other.links, {}, line, line) &&
         std::ranges::equal(one.nodes, other.nodes, {}, node, node);
@@ -55,7 +55,8 @@ TopologyView::TopologyView(QWidget* parent)
     setAttribute(Qt::WA_OpaquePaintEvent);
     installTopologyAccessible();
     setAccessibleName(tr("Picture of the cluster"));
-    m_port = new PicturePort(*this); // not before: its widgets make event() ask for it
+    // not in the initializer list: creating its widgets calls event(), which reads the pointer
+    m_port = new PicturePort(*this);
     connect(m_port, &PicturePort::moved, this, [this] {
         m_stale = rect();
         update();
@@ -85,7 +86,7 @@ void TopologyView::invalidateChanges(const PictureState& before)
             invalidateCard(name);
 }
 
-/// Lines change with the state of their ends, and then the words beside them look for other places.
+/// Lines depend on the state of their endpoints, and changing them can move any label, so that repaints everything.
 void TopologyView::invalidateChanges(const lab::picture::Plan& before)
 {
     const auto& now = plan();
@@ -161,7 +162,7 @@ void TopologyView::setSelected(const QString& name)
     m_link.reset();
     m_frame.reset();
     invalidate();
-    if (const auto card = cardOf(name); !card.isNull() && !m_press) // not from under the pointer
+    if (const auto card = cardOf(name); !card.isNull() && !m_press) // don't scroll the card away from under the pointer
         m_port->reveal(card.adjusted(-cardRim, -cardRim, cardRim, cardRim));
 }
 
@@ -314,7 +315,7 @@ void TopologyView::layOut()
     Q_EMIT laidOut();
 }
 
-/// It keeps off the room of a closed panel, unless it would show less then.
+/// Leaves the space of the closed node panel free, unless the cards would then show less detail.
 void TopologyView::layOutIn(QRectF room)
 {
     const auto formIn = [this](const QRectF& area) {
@@ -361,7 +362,7 @@ const lab::picture::Way& TopologyView::way(const lab::LinkView& line) const
             return one.layer == line.layer && one.from == line.from && one.to == line.to;
         });
         place->second = known == plan().links.end() && line.cut
-            ? lab::picture::ownWay(m_scene.layout, line) // it is missing
+            ? lab::picture::ownWay(m_scene.layout, line) // a missing link
             : lab::picture::wayOf(m_scene, known == plan().links.end() ? line : *known, focus());
     }
     return place->second;

@@ -1,14 +1,14 @@
 #pragma once
 
-// The picture of the cluster: a card for each node, the links between them, and what travels along them. What stands
-// still is painted into a pixmap, of which only those parts are painted again that change. What travels is drawn over
-// it, and only where it was and where it is.
+// The diagram of the cluster: a card for each node, the links between them, and the messages that travel along the
+// links. Static content is cached in a pixmap, of which only changed parts are repainted. Messages are drawn on top,
+// updating only their old and new areas.
 //
-// Where everything stands, and which lines are drawn, is the engine's business (cluster/picture).
+// The engine (cluster/picture) computes the layout and decides which lines are drawn.
 //
-// Keyboard: arrows walk from node to node, L through its links, G through machines and zones. Enter or Space selects,
-// the menu key (or M) opens the verbs, Delete stops a node, Esc chooses the cluster as a whole. On a job Enter lists
-// its nodes.
+// Keyboard: the arrow keys move between nodes, L cycles through a node's links, and G through machines and zones. Enter
+// or Space selects, the menu key or M opens the context menu, Delete stops a node, and Esc selects the entire cluster.
+// On a job, Enter lists its nodes.
 
 #include "cluster/picture/figures.h"
 #include "exercise/snapshot.h"
@@ -34,73 +34,82 @@ class TopologyView : public QWidget {
 public:
     explicit TopologyView(QWidget* parent = nullptr);
 
-    /// With `state` on the cards: all of it, or else one line of it on each, as far as there is room.
+    /// Displays `snapshot`. The cards show `state` in full if it fits, otherwise as a one-line summary if that fits.
     void showSnapshot(const lab::SnapshotPtr& snapshot, PictureState state = {});
     const PictureState& state() const { return m_state; }
     bool showsState() const { return m_showsState; }
+    /// Returns true if the cards show a one-line summary (a band) instead of their full state.
     bool showsBands() const { return m_showsBands; }
-    /// What a screen reader is told of a node: its state too, with or without room for it.
+    /// Returns a node's description for screen readers. It includes the node's state even if the card has no space for
+    /// it.
     QString descriptionOf(const lab::NodeView& view) const;
-    /// What is under way now, drawn over the picture.
+    /// Sets the messages in flight, which are drawn over the diagram.
     void showMessages(const std::vector<MovingGlyph>& messages);
     void setSelected(const QString& node);
     QString selected() const { return m_selected; }
-    const lab::SnapshotPtr& snapshot() const { return m_snapshot; } ///< null before there is one
+    const lab::SnapshotPtr& snapshot() const { return m_snapshot; } ///< nullptr before the first snapshot
     const lab::picture::Scene& scene() const { return m_scene; }
     const lab::picture::Plan& plan() const { return m_scene.plan; }
-    /// They stand where a node's own badge would.
+    /// Highlights nodes on behalf of another view. A mark's text replaces the node's own badge.
     void setMarks(const NodeMarks& marks);
-    /// Ways that should be there, drawn as if they were cut.
+    /// Sets links that should exist but don't. They are drawn as if they were cut.
     void setMissing(std::vector<lab::LinkView> ways);
-    /// A picture of nodes that nobody runs: it is looked at, and nothing can be done to them.
+    /// Makes the view a non-interactive preview of nodes that aren't running.
     void setStill(bool still);
-    /// Nodes of somebody else: they are looked at one by one, and nothing is offered that could be done to them.
+    /// Lets nodes be selected but offers no actions on them. For nodes that this lab doesn't control.
     void setReadOnly(bool on) { m_isReadOnly = on; }
-    /// Everything larger by this factor, lines too: for who sits far away. 1 at first.
+    /// Scales everything, including lines, for viewing from a distance. The default is 1.
     void setScale(qreal scale);
-    /// The same for a whole room: no letters smaller than the theme's, times the scale.
+    /// Uses large cards for a classroom, with text no smaller than the theme's font times the scale as long as that
+    /// fits.
     void setFar(bool far);
-    /// Nobody can scroll it, so all of it is always seen. Still and far ones are so by themselves.
+    /// Keeps the entire diagram visible and disables scrolling. Preview and projector mode imply this.
     void setAlwaysFitted(bool on);
-    /// An open panel takes the width of `room` at the right, and frees its height below.
+    /// Describes the node panel: when open, it takes the width of `space` from the right of the view and adds the
+    /// height of `space` below.
     void setPanelRoom(const QSize& room, bool isOpen);
+    /// Returns the width that the view has, or would have, with the node panel open.
     int widthBesidePanel() const { return width() - (m_isPanelOpen ? 0 : m_panelRoom.width()); }
-    int usedWidth() const { return m_usedWidth; } ///< from the left: that, or all
-    /// So many pixels at the top are for something that lies over the picture: no card and no line is there.
+    /// Returns the width that the layout uses: widthBesidePanel() or the full width.
+    int usedWidth() const { return m_usedWidth; }
+    /// Keeps the top `pixels` free of cards and lines, for an overlay.
     void setTopRoom(int pixels);
-    /// Shows that a new node can be let go here.
+    /// Shows or hides the outline that indicates that a new node can be dropped here.
     void setDropWanted(bool on);
-    /// Nodes can be dragged to machines and zones.
+    /// Sets whether nodes can be dragged to other machines and zones.
     void setMovable(bool on) { m_isMovable = on; }
     void setLayerVisible(lab::LinkLayer layer, bool visible);
     bool isLayerVisible(lab::LinkLayer layer) const { return !m_hiddenLayers.contains(layer); }
     void clear();
 
-    /// Where a node's card is, for tests and menus; empty if unknown.
+    /// Returns a node's card in widget coordinates, or an empty rectangle for an unknown node. For tests and menus.
     QRectF cardOf(const QString& node) const;
     const CardForm& cardForm() const { return m_form; }
+    /// Returns the path of `link` in widget coordinates.
     QPainterPath wayOf(const lab::LinkView& link) const;
-    QRectF titleOf(std::size_t frame) const; ///< of the plan
-    qreal scale() const; ///< with the zoom
+    QRectF titleOf(std::size_t frame) const; ///< In widget coordinates. `frame` is an index into plan().frames.
+    qreal scale() const; ///< Includes the zoom.
     const std::optional<lab::LinkView>& selectedLink() const { return m_link; }
+    /// Returns the hover, selection and layer state that determines which lines are drawn and emphasized.
     lab::picture::Focus focus() const;
 
-    /// As a click does. A card of several nodes lists them first. `at` is on the screen.
+    /// These act as a click on the element would. If it represents several nodes or links, a menu lists them first.
+    /// `at` is in screen coordinates.
     void chooseOnCard(const std::string& card, const QPoint& at, bool forMenu);
     void chooseFrame(const lab::picture::Frame& frame, const QPoint& at);
     void chooseLink(const std::vector<lab::LinkView>& links, const QPoint& at);
     static QString linkText(const lab::LinkView& link);
-    /// All that stands still, in the picture's own pixels.
+    /// Paints all static content in scene coordinates.
     void paintWhole(QPainter& painter);
 
-    /// What is written beside a link.
+    /// The marker and text of a faulty link.
     struct LinkLabel {
         lab::LinkView link;
         LabelRoom::Place place;
         QStringList lines;
-        bool hasLoss = false; ///< the second line says what was lost there
+        bool hasLoss = false; ///< The second line names the gossip that was lost on the link.
     };
-    /// As they were painted last, in the picture's own pixels.
+    /// Returns the labels as last painted, in scene coordinates.
     const std::vector<LinkLabel>& linkLabels() const { return m_labels; }
 
     QSize sizeHint() const override { return {760, 520}; }
@@ -108,14 +117,15 @@ public:
 
 Q_SIGNALS:
     void nodeSelected(const QString& node);
-    void nodePressed(const QString& node); ///< by the mouse, after it was selected
-    void clusterSelected(); ///< no node: a click beside them, or Esc
+    void nodePressed(const QString& node); ///< Emitted after nodeSelected() if the node was clicked.
+    void clusterSelected(); ///< Emitted on a click on the background, or on Esc.
     void menuWanted(const QString& node, const QPoint& globalPosition);
     void linkMenuWanted(const QString& one, const QString& other, const QPoint& globalPosition);
     void placeMenuWanted(const QString& place, bool isZone, const QPoint& globalPosition);
-    void nodeDropped(const QString& node, const QString& place); ///< on a zone, or on another machine than its own
+    /// Emitted when a node is dropped on a zone or on a different machine.
+    void nodeDropped(const QString& node, const QString& place);
     void stopWanted(const QString& node);
-    void laidOut(); ///< other nodes, other state or another size
+    void laidOut(); ///< Emitted after a new layout, caused by a change of nodes, displayed state or size.
 
 protected:
     bool event(QEvent* event) override;
@@ -131,31 +141,32 @@ protected:
     void leaveEvent(QEvent* event) override;
 
 private:
-    /// A message where it is now.
+    /// A message in flight, at its current position.
     struct Flying {
         MovingGlyph glyph;
         QPointF at;
-        QRectF words; ///< null: nothing is written beside it
-        QRectF area; ///< all of it
+        QRectF words; ///< Null if the message has no label.
+        QRectF area; ///< Bounds of the icon and the label.
 
         bool looksLike(const Flying& other) const;
     };
 
-    /// The left button, while it is down.
+    /// The state of a left button press until its release.
     struct Press {
         QPointF from, at;
-        QString node; ///< that can be dragged
+        QString node; ///< The pressed node, which may be dragged; empty if there is none.
         bool isDrag = false;
     };
 
-    // Positions are in the widget's pixels; areas, boxes and ways in the picture's own.
+    // Positions are in widget coordinates; areas, boxes and routes are in scene coordinates.
     QPointF inPicture(const QPointF& position) const;
     std::string cardAt(const QPointF& position) const;
     QString nodeAt(const QPointF& position) const;
     const lab::picture::Frame* frameAt(const QPointF& position, bool byTitle) const;
     std::vector<lab::LinkView> linksAt(const QPointF& position) const;
     std::vector<lab::LinkView> linksBehind(const std::function<bool(const lab::LinkView&)>& wanted) const;
-    QString messageAt(const QPointF& position) const; ///< in words, if one is held there
+    /// Describes the message held at `position`; empty if there is none.
+    QString messageAt(const QPointF& position) const;
     QString tipAt(const QPointF& position) const;
     QString nodeTip(const lab::NodeView& view) const;
     void click(const QPointF& position, bool forMenu);
@@ -169,15 +180,18 @@ private:
 
     void layOut();
     void layOutIn(QRectF room);
-    void invalidate(); ///< all of it
+    void invalidate(); ///< Schedules a repaint of everything.
     void invalidate(const QRectF& area);
     void invalidateCard(const std::string& card);
     void invalidateChanges(const lab::picture::Plan& before);
     void invalidateChanges(const PictureState& before);
-    /// Null for a plain card.
+    /// Returns the state displayed on the node's card, or nullptr for a plain card.
     const HeldState* shownStateOf(const std::string& node) const { return m_showsState ? m_state.of(node) : nullptr; }
-    std::string cardName(const QString& node) const; ///< empty if it has none
-    lab::LinkView lineOf(lab::LinkView link) const; ///< between the cards of its ends
+    /// Returns the name of the card that contains `node`, or an empty string.
+    std::string cardName(const QString& node) const;
+    /// Returns `link` with its endpoints replaced by the names of their cards.
+    lab::LinkView lineOf(lab::LinkView link) const;
+    /// Returns the polyline along which `line` is drawn. The result is cached.
     const lab::picture::Way& way(const lab::LinkView& line) const;
     QRectF boxOf(const lab::NodeView& card) const;
 
@@ -196,7 +210,7 @@ private:
     qreal settledShare(const lab::NodeView& view) const;
     void paintNode(QPainter& painter, const lab::NodeView& view) const;
     void paintCard(QPainter& painter, const lab::NodeView& view) const;
-    /// Returns what is left of the card above it.
+    /// Paints the one-line state summary, if enabled. Returns the remaining part of `card` above it.
     QRectF paintBand(QPainter& painter, const QRectF& card, const lab::NodeView& view) const;
     void paintPhone(QPainter& painter, const lab::NodeView& view) const;
     void paintLarge(QPainter& painter, const lab::NodeView& view) const;
@@ -222,10 +236,10 @@ private:
     QSize m_panelRoom{0, 0};
     bool m_isPanelOpen = false;
     CardForm m_form;
-    QString m_selected; ///< a node
-    std::optional<lab::LinkView> m_link; ///< that is selected beside it
-    std::optional<lab::picture::Frame> m_frame; ///< likewise
-    std::string m_hovered; ///< a card
+    QString m_selected;
+    std::optional<lab::LinkView> m_link; ///< Selected in addition to m_selectedNode.
+    std::optional<lab::picture::Frame> m_frame; ///< The selected machine or zone.
+    std::string m_hovered;
     std::optional<Press> m_press;
     std::set<lab::LinkLayer> m_hiddenLayers;
     NodeMarks m_marks;
@@ -233,15 +247,15 @@ private:
     bool m_isStill = false;
     bool m_isFar = false, m_isMovable = false;
     bool m_isReadOnly = false;
-    bool m_isDropWanted = false; ///< a new node hovers over it
+    bool m_isDropWanted = false; ///< A new node is being dragged over the view.
     QPixmap m_static;
-    QRegion m_stale; ///< of m_static, in the widget's pixels
-    std::optional<lab::picture::Figures> m_figures; ///< its frames and lines
-    std::vector<LinkLabel> m_labels; ///< of m_static
+    QRegion m_stale; ///< The part of m_staticLayer that must be repainted, in widget coordinates.
+    std::optional<lab::picture::Figures> m_figures; ///< Cached frames and lines; std::nullopt if they must be rebuilt.
+    std::vector<LinkLabel> m_labels;
     bool m_areLabelsStale = true;
     mutable std::map<std::tuple<std::string, std::string, lab::LinkLayer>, lab::picture::Way> m_ways;
     std::vector<MovingGlyph> m_glyphs;
-    std::vector<Flying> m_flying; ///< those of them that are shown
+    std::vector<Flying> m_flying; ///< The visible subset of m_glyphs, with positions.
 };
 
 } // namespace halab::app
