@@ -15,7 +15,7 @@ namespace halab::app {
 
 namespace {
 
-constexpr std::size_t alertsMax = 50; ///< of a payload
+constexpr std::size_t alertsMax = 50;
 constexpr std::size_t payloadMax = std::size_t{4} << 20;
 
 AlertLabels labelsOf(const json::Value& alert)
@@ -27,14 +27,14 @@ AlertLabels labelsOf(const json::Value& alert)
     return out;
 }
 
-/// The first target that the rule's expression may be about.
+/// Returns the labels of the first target of the job that `expression` names, or else of the node's first target.
 AlertLabels targetLabels(const std::string& node, const std::string& expression, const lab::Snapshot& snapshot)
 {
     static const QRegularExpression job(QStringLiteral("job\\s*=\\s*\"([^\"]+)\""));
     static const QRegularExpression whole(QStringLiteral("\\b(sum|count|avg|min|max|absent|vector)\\b"));
     const auto text = QString::fromStdString(expression);
     if (text.contains(whole))
-        return {}; // its alert is about all of them
+        return {}; // the alert isn't about a single target
     const auto wanted = job.match(text).captured(1).toStdString();
     const auto answer = std::ranges::find_if(snapshot.answers,
         [&](const lab::AnswerView& one) { return one.node == node && one.path == "/api/v1/targets"; });
@@ -52,7 +52,7 @@ AlertLabels targetLabels(const std::string& node, const std::string& expression,
     return first;
 }
 
-/// "{{ $labels.job }}" as the rule's template would have it; other templates stay as they are written.
+/// Expands references such as "{{ $labels.job }}". Other template syntax is left unchanged.
 std::string filledIn(const std::string& text, const AlertLabels& labels)
 {
     static const QRegularExpression part(QStringLiteral("\\{\\{\\s*\\$labels\\.(\\w+)\\s*\\}\\}"));
@@ -62,7 +62,7 @@ std::string filledIn(const std::string& text, const AlertLabels& labels)
         const auto filled = value == labels.end() ? QString() : QString::fromStdString(value->second);
         const auto next = match.capturedStart() + filled.size();
         out.replace(match.capturedStart(), match.capturedLength(), filled);
-        match = part.match(out, next); // what was filled in stays as it is
+        match = part.match(out, next); // don't expand the inserted value
     }
     return out.toStdString();
 }
@@ -108,13 +108,13 @@ std::vector<AlertLabels> alertsIn(const std::string& payload)
     if (!parsed)
         return out;
     const auto* list = parsed->array() != nullptr ? &*parsed
-        : (*parsed)["alerts"].array() != nullptr  ? &(*parsed)["alerts"] // a webhook's
-                                                  : &(*parsed)["data"]["alerts"]; // Prometheus'
+        : (*parsed)["alerts"].array() != nullptr  ? &(*parsed)["alerts"] // webhook body
+                                                  : &(*parsed)["data"]["alerts"]; // Prometheus API
     for (std::size_t i = 0; i < list->size() && out.size() < alertsMax; ++i)
         if (auto labels = labelsOf(list->at(i)); !labels.empty())
             out.push_back(std::move(labels));
     if (list->size() == 0)
-        if (auto labels = labelsOf(*parsed); !labels.empty()) // one alert alone
+        if (auto labels = labelsOf(*parsed); !labels.empty()) // a single alert object
             out.push_back(std::move(labels));
     return out;
 }
@@ -143,7 +143,7 @@ std::vector<RuleAlert> ruleAlertsOf(
                 labels.emplace(name, value.value);
         auto sent = model::Labels::from({labels.begin(), labels.end()});
         if (!relabel(sent, setup.alertRelabelling))
-            continue; // nobody would hear of it
+            continue; // dropped by alert relabelling
         const auto file = QString::fromStdString(rule.place.file);
         auto& alert = out.emplace_back();
         alert.name = shownLine(rule.name.value);

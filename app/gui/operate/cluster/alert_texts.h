@@ -1,6 +1,6 @@
 #pragma once
 
-// The labels of an alert as somebody writes them, and as programs send them.
+// Formats alert labels, and extracts them from pasted JSON payloads and from alerting rules.
 
 #include "base/result.h"
 #include "common/alert_labels.h"
@@ -15,16 +15,16 @@
 
 namespace halab::app {
 
-/// Returns the labels as readLabels() takes them, with alertname first.
+/// Formats the labels for editing, one name="value" per line, with alertname first.
 QString labelsText(const AlertLabels& labels);
 
-/// Its name, for people.
+/// Returns the alertname for display, or a placeholder if there is none.
 QString alertName(const AlertLabels& labels);
-/// severity="page", job="app": all but its name.
+/// Formats all labels except alertname: severity="page", job="app".
 QString otherLabels(const AlertLabels& labels);
 
-/// The alerts of a payload that was copied somewhere: a webhook's body, what API v2 or amtool -o json lists, what
-/// Prometheus' /api/v1/alerts answers. Empty: it is none.
+/// Extracts the alerts from pasted JSON: a webhook body, the output of API v2 or `amtool -o json`, or a response of
+/// Prometheus' /api/v1/alerts. Returns an empty list for anything else.
 std::vector<AlertLabels> alertsIn(const std::string& payload);
 
 /// An alerting rule of a running Prometheus, with the labels that its alert is going to have.
@@ -33,7 +33,8 @@ struct RuleAlert {
     AlertLabels labels;
 };
 
-/// `files` are those of the node, by path; `snapshot` knows its targets, whose labels an alert takes over.
+/// Predicts the alert of each alerting rule of `node`. `files` maps the node's file paths to their contents. `snapshot`
+/// supplies the targets, whose labels the alerts inherit.
 std::vector<RuleAlert> ruleAlertsOf(
     const std::string& node, const std::map<std::string, std::string>& files, const lab::Snapshot& snapshot);
 

@@ -134,7 +134,7 @@ QWidget* BuildCard::addKind(Kind& kind, lab::NodeKind node, int& count)
     kind.meaning->setProperty("role", "muted");
     kind.meaning->setAlignment(Qt::AlignLeft | Qt::AlignTop);
     kind.meaning->setMinimumHeight(
-        2 * QFontMetrics(Theme::font()).lineSpacing()); // else the picture moves at each click
+        2 * QFontMetrics(Theme::font()).lineSpacing()); // keeps the preview from moving when the text changes
     column->addLayout(head);
     column->addWidget(kind.number);
     column->addWidget(kind.meaning);
@@ -163,7 +163,7 @@ QWidget* BuildCard::addPlaces()
         inside->addWidget(number);
         row->addWidget(pair);
         connect(number, &QSpinBox::valueChanged, this, [this, &count](int value) {
-            if (std::exchange(count, value) == value) // take() has set it
+            if (std::exchange(count, value) == value) // set by onCountsChanged(), not by the user
                 return;
             m_areMachinesChosen = m_areMachinesChosen || &count == &m_counts.machines;
             if (&count == &m_counts.machines)
@@ -217,7 +217,7 @@ void BuildCard::dress()
     }
     m_start->setStyleSheet(QStringLiteral("min-height:%1px; min-width:%2px;")
                                .arg(atTextSize(30))
-                               .arg(atTextSize(138))); // without its edge
+                               .arg(atTextSize(138))); // excluding padding and border
     arrange();
 }
 

@@ -15,7 +15,8 @@ class Stepper;
 class TopologyView;
 class WrapLabel;
 
-/// "Build one": how many of each node, the picture that comes of it, and what it means that there are so many.
+/// The "Build a cluster" card. It has inputs for the node counts, explains what each count means for availability, and
+/// previews the topology.
 class BuildCard : public QFrame {
     Q_OBJECT
 
@@ -33,7 +34,7 @@ protected:
     void resizeEvent(QResizeEvent* event) override;
 
 private:
-    /// One of the three numbers, with its name above and its meaning below.
+    /// The widgets for choosing the number of nodes of one kind.
     struct Kind {
         QLabel* icon = nullptr;
         QLabel* name = nullptr;
@@ -42,13 +43,14 @@ private:
     };
 
     QWidget* addKind(Kind& kind, lab::NodeKind node, int& count);
+    /// Creates the inputs for the numbers of machines and zones.
     QWidget* addPlaces();
     void take();
     void dress();
     void arrange();
 
     deploy::ClusterCounts m_counts{.machines = 2};
-    bool m_areMachinesChosen = false; ///< until then there is one for each replica
+    bool m_areMachinesChosen = false; ///< until the user sets the number, there is one machine per replica
     Stepper* m_machines = nullptr;
     Stepper* m_zones = nullptr;
     WrapLabel* m_placesMeaning = nullptr;

@@ -143,7 +143,7 @@ void ClusterPage::showRecent()
 {
     for (auto* card : m_recent) {
         card->hide();
-        card->deleteLater(); // one of them may have asked for this
+        card->deleteLater(); // we may be inside one of the card's signals
     }
     m_recent.clear();
     const auto all = RecentClusters::openable();
@@ -228,7 +228,7 @@ void ClusterPage::chooseFolder()
 
 void ClusterPage::offer(const QString& what) { m_open->offer(what); }
 
-/// Enter presses what has the keyboard, as everywhere else on a desktop; Qt does so in dialogs alone.
+/// Makes Enter click the focused button, as desktop users expect. Qt only does that in dialogs.
 void ClusterPage::keyPressEvent(QKeyEvent* event)
 {
     auto* button = qobject_cast<QAbstractButton*>(QApplication::focusWidget());
@@ -254,7 +254,7 @@ void ClusterPage::dress()
     arrange();
 }
 
-/// In a narrow window the two cards stand one below the other, files first.
+/// Stacks the two cards in a narrow window, with the card for opening files on top.
 void ClusterPage::arrange()
 {
     constexpr int besideFrom = 980, threeFrom = 980, twoFrom = 620;

@@ -1,6 +1,6 @@
 #pragma once
 
-// Where a cluster of one's own begins: built from numbers, or opened from files.
+// The "Your own cluster" page, on which the user builds a cluster from node counts or opens one from files.
 
 #include "gui/operate/cluster/cluster_start.h"
 #include "gui/operate/cluster/recent_clusters.h"
@@ -27,13 +27,13 @@ class ClusterPage : public QWidget {
 public:
     explicit ClusterPage(QWidget* parent = nullptr);
 
-    /// Reads the list of recent clusters again, and puts the keyboard on Start.
+    /// Reloads the recent clusters, clears any error and focuses the Start button.
     void begin();
-    /// Starts what the files describe; if they describe nothing, the page says why.
+    /// Opens the cluster, lab or link that the files contain, or shows why that failed.
     void open(const QStringList& paths);
     void chooseFiles();
     void chooseFolder();
-    /// What would be opened if it was dropped now; empty: nothing is dragged.
+    /// Shows the name of what is being dragged over the page. An empty name ends the hint.
     void offer(const QString& what);
 
     BuildCard* build() const { return m_build; }
@@ -43,9 +43,9 @@ Q_SIGNALS:
     void backWanted();
     void themeWanted();
     void startWanted(const halab::app::ClusterStart& start);
-    void complained(const QString& why); ///< nothing could be started
-    void linkWanted(const QString& text); ///< of a file that holds one
-    void labWanted(const QString& folder); ///< the path was a lab's
+    void complained(const QString& why);
+    void linkWanted(const QString& text); ///< the opened file contained a share link
+    void labWanted(const QString& folder); ///< the opened path contained a lab
 
 protected:
     void resizeEvent(QResizeEvent* event) override;
@@ -71,9 +71,9 @@ private:
     QWidget* m_recentBox = nullptr;
     QLabel* m_recentTitle = nullptr;
     QGridLayout* m_recentGrid = nullptr;
-    QPushButton* m_all = nullptr; ///< the older ones, too
+    QPushButton* m_all = nullptr; ///< reveals the older recent clusters
     QList<RecentCard*> m_recent;
-    QString m_folder; ///< where files were chosen last
+    QString m_folder; ///< the initial folder of the file dialogs
     bool m_showsAll = false;
 };
 

@@ -50,7 +50,7 @@ ClusterPanel::ClusterPanel(LabController& controller, QWidget* parent)
     : QFrame(parent)
     , m_controller(controller)
 {
-    setObjectName(QStringLiteral("guidePanel")); // it has its place, and its look
+    setObjectName(QStringLiteral("guidePanel")); // replaces the guide and shares its style
     auto* column = new QVBoxLayout(this);
     column->setContentsMargins(0, 0, 0, 0);
     column->setSpacing(0);
@@ -60,7 +60,7 @@ ClusterPanel::ClusterPanel(LabController& controller, QWidget* parent)
     auto* headRow = new QHBoxLayout;
     headRow->setContentsMargins(16, 12, 16, 6);
     auto* headBox = new QWidget(this);
-    auto* head = new FlowLayout(headBox, 6, 4); // with long words the numbers stand below
+    auto* head = new FlowLayout(headBox, 6, 4); // the counts wrap below a long heading
     headRow->addWidget(headBox);
     m_heading = new QLabel(this);
     m_heading->setProperty("role", "section");
@@ -115,7 +115,7 @@ ClusterPanel::ClusterPanel(LabController& controller, QWidget* parent)
         if (first != nullptr)
             moveTo(first);
     });
-    constexpr int lookAfterMs = 400; // a change of several nodes is one
+    constexpr int lookAfterMs = 400; // coalesces changes to several nodes
     m_look.setSingleShot(true);
     m_look.setInterval(lookAfterMs);
     connect(&m_look, &QTimer::timeout, this, &ClusterPanel::look);
@@ -207,10 +207,10 @@ QWidget* ClusterPanel::makeDesignButton()
     return button;
 }
 
-/// Where the four have no room for their names, they stand in two rows.
+/// Arranges the four tiles in two rows if their names don't fit in one.
 void ClusterPanel::resizeEvent(QResizeEvent* event)
 {
-    constexpr double oneRowFrom = 22; // letters
+    constexpr double oneRowFrom = 22; // in multiples of the font size
     QFrame::resizeEvent(event);
     const int columns = width() >= oneRowFrom * Theme::letter() ? 4 : 2;
     for (int i = 0; i < m_tiles.size(); ++i)
@@ -264,7 +264,8 @@ void ClusterPanel::showSnapshot(const lab::SnapshotPtr& snapshot)
         lookSoon();
 }
 
-/// What runs otherwise than before is looked at again. Of the user's own files, only the placement follows a design.
+/// Lints the running cluster again after a short delay. A cluster from the user's files is only linted again after a
+/// redesign, for its placement findings.
 void ClusterPanel::lookSoon()
 {
     if (!m_isFromFiles || m_isRedesigned)
@@ -313,7 +314,7 @@ void ClusterPanel::showFindings()
         findings.insert(findings.end(), m_placed->begin(), m_placed->end());
     }
     std::ranges::stable_sort(findings, {}, &deploy::lint::Finding::severity);
-    const auto mayFold = [this](const deploy::lint::Finding& finding) { // not what a change of the design has caused
+    const auto mayFold = [this](const deploy::lint::Finding& finding) { // never hide hints caused by a redesign
         return finding.severity == Severity::Hint && !(m_isRedesigned && isOfPlacement(finding));
     };
     const auto hints = int(std::ranges::count_if(findings, mayFold));
@@ -325,8 +326,8 @@ void ClusterPanel::showFindings()
         card->setExcerpt(excerptOf(*m_start.files, finding.place));
         card->fileButton()->setVisible(!m_placed || !isOfPlacement(finding));
         card->head()->installEventFilter(this);
-        card->head()->setFocusPolicy(number == 1 ? Qt::StrongFocus : Qt::ClickFocus); // Tab enters the list once
-        // Hints are folded into one line where there is anything worse.
+        card->head()->setFocusPolicy(number == 1 ? Qt::StrongFocus : Qt::ClickFocus); // the list is a single tab stop
+        // Hide multiple hints behind a button if there are more severe findings.
         card->setVisible(!mayFold(finding) || hints == count || hints == 1);
         connect(card, &FindingCard::openChanged, this, [this, card](bool open) {
             if (open)
@@ -368,7 +369,7 @@ void ClusterPanel::showCoverage()
     for (std::size_t i = 0; i < std::min(coverage.gaps.size(), gapsMax); ++i) {
         auto listed = coverage.gaps[i].listed;
         if (!m_isFromFiles)
-            listed.gap.place = {}; // files that nobody has seen
+            listed.gap.place = {}; // the user has never seen the generated files
         lines << shownLine(deploy::asLine(listed));
     }
     if (coverage.gaps.size() > gapsMax)
@@ -391,7 +392,7 @@ void ClusterPanel::showCounts()
     }
 }
 
-/// What runs otherwise here than where the files come from. It stands above what is found.
+/// Shows how this copy differs from the original deployment, above the findings.
 void ClusterPanel::addNotes()
 {
     QStringList notes;
@@ -407,7 +408,7 @@ void ClusterPanel::addNotes()
 
 void ClusterPanel::light(const FindingCard* card)
 {
-    if (card == nullptr) { // the unfolded one stays lit
+    if (card == nullptr) { // fall back to the expanded card
         const auto open = std::ranges::find_if(m_cards, [](const FindingCard* one) { return one->isOpen(); });
         card = open == m_cards.end() ? nullptr : *open;
     }
@@ -417,7 +418,7 @@ void ClusterPanel::light(const FindingCard* card)
     Q_EMIT marksWanted(places.nodes, places.missing);
 }
 
-/// One is unfolded at a time.
+/// Expands, focuses and highlights `card`, and collapses all others.
 void ClusterPanel::moveTo(FindingCard* card)
 {
     for (auto* other : m_cards) {
@@ -442,7 +443,7 @@ void ClusterPanel::goToFinding(int by)
     moveTo(m_cards[(now + by + count) % count]);
 }
 
-/// Arrows walk from finding to finding, and unfold.
+/// Up and Down move between findings. Right, Left and Enter expand and collapse them.
 bool ClusterPanel::eventFilter(QObject* watched, QEvent* event)
 {
     const auto card = std::ranges::find_if(m_cards, [&](const FindingCard* one) { return one->head() == watched; });
@@ -469,16 +470,16 @@ bool ClusterPanel::eventFilter(QObject* watched, QEvent* event)
     return true;
 }
 
-/// What the repair of a finding changes in the running copy.
+/// The changes that a repair will make to the running cluster, held while the nodes' current files are fetched.
 struct ClusterPanel::Mending {
     std::shared_ptr<OwnFiles> files;
     deploy::ClusterFiles lab;
     std::vector<NodeChange> changes;
-    std::size_t asked = 0; ///< nodes whose present text is not known yet
-    QString refusal; ///< a node that has another text there by now
+    std::size_t asked = 0; ///< files whose current text hasn't arrived yet
+    QString refusal; ///< a node whose file was edited so that the repair no longer applies, or empty
 };
 
-/// In the running copy: the files of the nodes that have the text, which are then read again. All of them, or none.
+/// Applies a finding's repair to the running nodes and reloads them. It changes either all affected nodes or none.
 void ClusterPanel::mend(FindingCard* card)
 {
     const auto refuse = [this](const Error& error) {

@@ -1,6 +1,6 @@
 #pragma once
 
-// A cluster of one's own before it runs: what it was made from, the lab folder that it is, and how it will look.
+// Describes a user's cluster before it runs: its source, the lab files generated for it, and a preview.
 
 #include "analysis/cluster/cluster.h"
 #include "exercise/exercise.h"
@@ -15,30 +15,33 @@
 
 namespace halab::app {
 
+/// Everything needed to start a user's own cluster.
 struct ClusterStart {
-    deploy::ClusterCounts counts; ///< of one that is built here
-    std::shared_ptr<OwnFiles> files; ///< that it was read from; null = it is built here
+    deploy::ClusterCounts counts; ///< only for a cluster built from node counts
+    std::shared_ptr<OwnFiles> files; ///< the user's files that it was read from, or nullptr
+    /// The generated lab folder.
     deploy::ClusterFiles lab;
     QString title; ///< "compose.yaml", "Built here"
     QString about; ///< "2 Prometheus, 2 Alertmanagers"
-    std::map<std::string, std::string> fires = {}; ///< labels of an alert that fires as soon as the members are ready
-    bool isCopy = false; ///< of files or servers, in a folder that the program has written
+    std::map<std::string, std::string> fires = {}; ///< fired as soon as the Alertmanagers are ready; may be empty
+    bool isCopy = false; ///< copied from files or running servers into a folder that HA Lab wrote
 };
 
 ClusterStart builtCluster(const deploy::ClusterCounts& counts);
-/// A message that came twice, with the labels that its alert had.
+/// Creates a cluster that reproduces a duplicate notification, by firing an alert with `labels`.
 ClusterStart playedCluster(
     const deploy::PlayedMessage& message, const std::map<std::string, std::string>& labels, const QString& title);
-/// Errors are those of a parser, with file and line, wherever a file is to blame.
+/// Creates a cluster from the user's configuration files. Parse errors include the file and line.
 Result<ClusterStart> openedCluster(const QStringList& paths);
 
-/// One that is a lab folder already. `title`: as its lab.yaml says.
+/// Describes a cluster that is already saved as a lab folder. `title` is the one from its lab.yaml.
 ClusterStart savedCluster(const QString& folder, const QString& title);
 
-/// A cluster's files read as a lab, in memory.
+/// Parses a cluster's generated files as a lab, without touching the real disk.
 Result<lab::Exercise> loadCluster(const deploy::ClusterFiles& files);
 
-/// As it will look when it runs, with the addresses at which its nodes will be. Empty where its files are no lab.
+/// Returns a snapshot of how the cluster will look, including node addresses. The snapshot is empty if the files aren't
+/// a valid lab.
 lab::SnapshotPtr previewOf(const deploy::ClusterFiles& files);
 
 } // namespace halab::app

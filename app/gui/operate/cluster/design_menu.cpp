@@ -14,6 +14,7 @@ namespace design_menu {
 
 using lab::Redesign;
 
+/// The translation context for this file, and the menu entries that have mnemonics.
 struct DesignText {
     Q_DECLARE_TR_FUNCTIONS(DesignText)
 
@@ -22,7 +23,7 @@ public:
     static QAction* addZoneEntry(QMenu& menu) { return menu.addAction(tr("Add a &zone")); }
 };
 
-/// Choosing the entry asks for the change.
+/// Makes triggering `entry` call `redesign` with `change`.
 void offer(QAction* entry, const Redesign& change, const Redesigner& redesign)
 {
     entry->setObjectName(QString::fromStdString(change.verb + ":" + change.name + ":" + change.to));
@@ -52,7 +53,7 @@ void addMachineMenu(
     offer(removal, {.verb = Redesign::remove, .name = machine.name}, redesign);
 }
 
-/// A stand-in counts for all that it plays.
+/// Counts the scrape targets. A stand-in counts as all the targets that it represents.
 int targetsOf(const lab::Snapshot& snapshot)
 {
     std::map<std::string_view, int> counts;

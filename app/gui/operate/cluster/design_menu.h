@@ -1,6 +1,6 @@
 #pragma once
 
-// What can be done to the machines and zones of a cluster of one's own, as entries of menus.
+// Builds the menus for adding, moving and removing the machines and zones of a user's cluster.
 
 #include "exercise/redesign.h"
 #include "exercise/snapshot.h"
@@ -15,14 +15,16 @@ namespace halab::app {
 
 using Redesigner = std::function<void(const lab::Redesign& change)>;
 
-/// "Move to": each other machine and zone.
+/// Adds a "Move to" submenu that lists the other machines and zones for `node`.
 void addMoveMenu(QMenu& menu, const lab::Snapshot& snapshot, const std::string& node, const Redesigner& redesign);
-/// Add a machine or a zone, and a submenu for each that there is.
+/// Adds entries to create a machine or zone, and a submenu for each existing one.
 void fillDesignMenu(QMenu& menu, const lab::Snapshot& snapshot, const Redesigner& redesign);
 
-/// What has happened. `result` is what Session::redesign() has returned.
+/// Returns the status message for a completed change. `result` is the name that the session returned for it: the new or
+/// destination machine or zone.
 QString redesignText(const lab::Redesign& change, const QString& result);
-/// "3 zones · 6 machines · 6 Prometheus · 3 Alertmanagers · 42 targets"; what it has none of is left out.
+/// Returns a summary such as "3 zones · 6 machines · 6 Prometheus · 3 Alertmanagers · 42 targets". Zero counts are
+/// omitted.
 QString clusterSummary(const lab::Snapshot& snapshot);
 
 } // namespace halab::app

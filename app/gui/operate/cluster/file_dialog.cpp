@@ -30,7 +30,7 @@ FileDialog::FileDialog(const deploy::Place& place, const std::string& text, cons
     auto* said = new WrapLabel(this);
     said->setText(about);
     const int textWidth = width() - 2 * 20;
-    for (auto* label : {title, said}) // else they ask for the height of narrow ones at first
+    for (auto* label : {title, said}) // otherwise their initial height is computed for a narrow width
         label->resize(textWidth, label->heightForWidth(textWidth));
     auto* file = new QPlainTextEdit(this);
     file->setObjectName(QStringLiteral("fileText"));

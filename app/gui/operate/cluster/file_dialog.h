@@ -6,7 +6,7 @@
 
 namespace halab::app {
 
-/// One of the user's files as it was read, with the line that is meant.
+/// A read-only view of one of the user's files, with the line at `location` highlighted.
 class FileDialog : public QDialog {
     Q_OBJECT
 
@@ -14,7 +14,8 @@ public:
     FileDialog(const deploy::Place& place, const std::string& text, const QString& about, QWidget* parent = nullptr);
 };
 
-/// The line of a place and the one before it, with their numbers; empty for a file as a whole.
+/// Returns the line at `location` and the one before it, with line numbers. Returns an empty string if the location has
+/// no line.
 QString excerptOf(const OwnFiles& files, const deploy::Place& place);
 
 } // namespace halab::app

@@ -1,6 +1,6 @@
 #pragma once
 
-// Where in the picture a finding is to be seen.
+// Determines which nodes and links to highlight in the topology view for a lint finding.
 
 #include "check/finding.h"
 #include "exercise/snapshot.h"
@@ -11,8 +11,8 @@
 namespace halab::app {
 
 struct FindingPlaces {
-    NodeMarks nodes; ///< that it speaks of
-    std::vector<lab::LinkView> missing; ///< ways that should be there
+    NodeMarks nodes; ///< the nodes that the finding's message names
+    std::vector<lab::LinkView> missing; ///< alert or gossip links that should exist but don't
 };
 
 FindingPlaces placesOf(const deploy::lint::Finding& finding, const lab::Snapshot& snapshot);

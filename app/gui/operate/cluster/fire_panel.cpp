@@ -81,7 +81,7 @@ void FirePanel::begin()
     m_labels->setFocus(Qt::ShortcutFocusReason);
 }
 
-/// The rules of each Prometheus as they are now, and how long an Alertmanager waits for its turn.
+/// Requests the current rules of every Prometheus, and the peer timeout of the first Alertmanager.
 void FirePanel::askRules()
 {
     if (!m_snapshot)
@@ -100,7 +100,7 @@ void FirePanel::askRules()
                 for (auto& rule : ruleAlertsOf(name, files, *m_snapshot)) {
                     const bool isKnown = std::ranges::any_of(m_rules,
                         [&](const RuleAlert& one) { return one.name == rule.name && one.labels == rule.labels; });
-                    if (!isKnown) // both servers of a pair have it
+                    if (!isKnown) // replicas have the same rules
                         m_rules.push_back(std::move(rule));
                 }
                 fillLikes();
@@ -108,7 +108,7 @@ void FirePanel::askRules()
         if (isAlertmanager(node) && !std::exchange(hasTurn, true))
             m_controller.settings(QString::fromStdString(name), this, [this](const lab::NodeSettings& settings) {
                 const std::string flag = "--cluster.peer-timeout=";
-                m_turn = alertmanager::defaultPeerTimeout; // the program's own
+                m_turn = alertmanager::defaultPeerTimeout; // unless a flag overrides it
                 for (const auto& one : settings.flags)
                     if (const auto turn =
                             one.starts_with(flag) ? parseGoDuration(one.substr(flag.size())) : Result<Duration>(m_turn))
@@ -151,7 +151,7 @@ void FirePanel::takeLike(int index)
             Said::Refusal);
 }
 
-/// True if the text was a payload with alerts: they are offered, and the first one stands in the field.
+/// If `text` is a JSON payload with alerts, adds them as presets, puts the first in the editor and returns true.
 bool FirePanel::takePayload(const QString& text)
 {
     auto alerts = alertsIn(text.toStdString());
@@ -171,7 +171,7 @@ bool FirePanel::takePayload(const QString& text)
 
 void FirePanel::fillNodes()
 {
-    std::vector<std::string> without; // who was taken out stays so
+    std::vector<std::string> without; // preserved across the rebuild
     for (const auto* box : m_nodes)
         if (!box->isChecked())
             without.push_back(box->property("node").toString().toStdString());
@@ -202,7 +202,7 @@ std::vector<std::string> FirePanel::told() const
 
 void FirePanel::foresee()
 {
-    takePayload(m_labels->toPlainText()); // pasted into the field
+    takePayload(m_labels->toPlainText()); // the user may have pasted JSON into the editor
     const auto labels = readLabels(m_labels->toPlainText().toStdString());
     const auto nodes = told();
     m_fire->setEnabled(labels.has_value() && !nodes.empty() && m_snapshot != nullptr);
@@ -260,7 +260,7 @@ void FirePanel::fire()
     });
 }
 
-/// Its groups follow from the configuration, which a member may still have to tell.
+/// Computes the alert's group keys lazily, because they depend on a configuration that may not have been fetched yet.
 QString FirePanel::toldText(const lab::FiredAlert& alert)
 {
     auto& groups = m_groups[alert.id];

@@ -1,6 +1,7 @@
 #pragma once
 
-// "Fire an alert": by hand, like a rule, or from a payload; and what becomes of it, computed while one types.
+// The "Fire an alert" panel. The user types the labels, or takes them from an alerting rule or a pasted payload, and
+// sees a live forecast of how the alert will be routed.
 
 #include "alertmanager/defaults.h"
 #include "exercise/snapshot.h"
@@ -30,18 +31,19 @@ class FirePanel : public QFrame {
 public:
     explicit FirePanel(LabController& controller, QWidget* parent = nullptr);
 
-    /// Another cluster: nothing of the last one is left.
+    /// Resets the panel for a different cluster.
     void clear();
     void showSnapshot(const lab::SnapshotPtr& snapshot);
-    /// It was opened: the rules that run now, and the keyboard on the labels.
+    /// Reloads the alerting rules and focuses the label editor. Call it when the panel opens.
     void begin();
     void fire();
-    /// Does so once all Alertmanagers have found each other.
+    /// Fires an alert as soon as all Alertmanagers have joined the cluster.
     void fireWhenReady(const AlertLabels& labels);
 
     QPlainTextEdit* labels() const { return m_labels; }
+    /// Returns the "Based on" list, which offers the labels of rules and pasted alerts.
     QComboBox* likes() const { return m_like; }
-    QString forecast() const; ///< what the card says, for who hears it
+    QString forecast() const; ///< the forecast card as plain text, for screen readers
 
 Q_SIGNALS:
     void closeWanted();
@@ -59,10 +61,10 @@ private:
     bool takePayload(const QString& text);
     void fillNodes();
     void foresee();
-    enum class Said { Nothing, Note, Mistake, Refusal }; ///< a mistake is one in the labels, and goes with it
+    enum class Said { Nothing, Note, Mistake, Refusal }; ///< a LabelError is cleared when the labels become valid
     void say(const QString& text, Said what);
     void showFired();
-    QString toldText(const lab::FiredAlert& alert); ///< "told once"
+    QString toldText(const lab::FiredAlert& alert); ///< "1 notification"
     void addFired(const lab::FiredAlert& alert);
     std::vector<std::string> told() const;
     void applyTheme();
@@ -72,10 +74,11 @@ private:
     std::vector<RuleAlert> m_rules;
     std::vector<AlertLabels> m_pasted;
     Duration m_turn = alertmanager::defaultPeerTimeout;
+    /// Identify the displayed Alertmanagers and fired alerts, so that their widgets are only rebuilt on a change.
     QString m_nodesKey, m_firedKey;
-    bool m_isWaiting = false; ///< to fire
+    bool m_isWaiting = false; ///< set by fireWhenReady()
     SentCounts m_sent;
-    std::map<std::uint64_t, std::vector<std::string>> m_groups; ///< of what is fired, as far as it is known
+    std::map<std::uint64_t, std::vector<std::string>> m_groups; ///< by the id of the fired alert; empty until known
     QTimer m_foresee;
 
     Said m_isSaid = Said::Nothing;
@@ -94,12 +97,12 @@ private:
     WrapLabel* m_receiver = nullptr;
     WrapLabel* m_muted = nullptr;
     WrapLabel* m_first = nullptr;
-    WrapLabel* m_said = nullptr; ///< a mistake in the labels, or how it went
+    WrapLabel* m_said = nullptr; ///< an error in the labels, or the result of the last action
     QPushButton* m_fire = nullptr;
     QLabel* m_firedTitle = nullptr;
     QVBoxLayout* m_firedColumn = nullptr;
     QList<QWidget*> m_fired;
-    QList<WrapLabel*> m_since; ///< of the cards, in the order of the snapshot
+    QList<WrapLabel*> m_since; ///< one per card, in snapshot order
 };
 
 } // namespace halab::app

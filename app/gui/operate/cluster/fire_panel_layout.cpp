@@ -1,4 +1,4 @@
-// What stands where in "Fire an alert".
+// Builds the widgets and layout of FirePanel.
 
 #include "gui/kit/theme/shapes.h"
 #include "gui/kit/theme/theme.h"
@@ -26,7 +26,7 @@ FirePanel::FirePanel(LabController& controller, QWidget* parent)
     : QFrame(parent)
     , m_controller(controller)
 {
-    setObjectName(QStringLiteral("inspectorPanel")); // it has its place, and its look
+    setObjectName(QStringLiteral("inspectorPanel")); // replaces the inspector and shares its style
     auto* outer = new QVBoxLayout(this);
     outer->setContentsMargins(0, 0, 0, 0);
     outer->setSpacing(0);
@@ -102,7 +102,7 @@ void FirePanel::makeForm(QVBoxLayout* column)
     };
     m_like = new ComboBox(this);
     m_like->setObjectName(QStringLiteral("like"));
-    m_like->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Fixed); // names of rules are long
+    m_like->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Fixed); // rule names can be long
     m_like->setMinimumWidth(80);
     m_like->setSizeAdjustPolicy(QComboBox::AdjustToMinimumContentsLengthWithIcon);
     name(tr("&Based on"), m_like);
@@ -216,7 +216,7 @@ void FirePanel::addFired(const lab::FiredAlert& alert)
     connect(resolve, &QPushButton::clicked, this, [this, resolve, id = alert.id] {
         resolve->setEnabled(false);
         m_controller.resolve(id);
-        m_labels->setFocus(Qt::OtherFocusReason); // the card goes
+        m_labels->setFocus(Qt::OtherFocusReason); // this card is about to be removed
     });
     m_firedColumn->addWidget(card);
     m_fired << card;
@@ -225,10 +225,10 @@ void FirePanel::addFired(const lab::FiredAlert& alert)
 
 void FirePanel::applyTheme()
 {
-    constexpr double iconSide = 2.2, titleScale = 1.15; // letters
+    constexpr double iconSide = 2.2, titleScale = 1.15; // in multiples of the font size
     constexpr int labelLines = 3, labelMargin = 4;
     m_labels->setFont(Theme::mono());
-    // The theme's style sets the least height of every field, whatever is said here otherwise.
+    // Set the height in a style sheet, because the theme's minimum field height overrides the QWidget setters.
     const int height = labelLines * QFontMetrics(Theme::mono()).lineSpacing() + labelMargin;
     m_labels->setStyleSheet(QStringLiteral("min-height: %1px; max-height: %1px;").arg(height));
     const auto& colors = Theme::instance().colors();

@@ -14,6 +14,7 @@ namespace halab::app {
 
 namespace {
 
+/// The translation context for this file.
 struct ForecastText {
     Q_DECLARE_TR_FUNCTIONS(Forecast)
 };
@@ -51,7 +52,7 @@ bool silences(const json::Value& silence, const model::Labels& labels)
     return matchers.size() > 0;
 }
 
-/// What an Alertmanager holds that keeps these labels quiet.
+/// Describes the silence or inhibition that would mute `labels`, or returns an empty string.
 QString mutedBy(const model::Labels& labels, const alertmanager::Config& config, const json::Value& allSilences,
     const json::Value& alerts)
 {
@@ -65,7 +66,7 @@ QString mutedBy(const model::Labels& labels, const alertmanager::Config& config,
         const auto source = rule.allSourceMatchers(), target = rule.allTargetMatchers();
         if (!matchesAll(target, labels))
             continue;
-        const bool isOnBothSides = matchesAll(source, labels); // then it is not muted by its like
+        const bool isOnBothSides = matchesAll(source, labels); // alerts that match both sides don't inhibit each other
         for (std::size_t i = 0; i < alerts.size(); ++i) {
             const auto other = labelsIn(alerts.at(i));
             const bool areEqual = std::ranges::all_of(
@@ -78,7 +79,7 @@ QString mutedBy(const model::Labels& labels, const alertmanager::Config& config,
     return {};
 }
 
-/// As the release reads it that the member answers as.
+/// Parses the configuration in a status response, with the rules of the release that the member reports.
 Result<alertmanager::Config> runningConfig(const json::Value& status, const std::string& member)
 {
     const auto version = std::string(status["versionInfo"]["version"].text());
@@ -104,7 +105,7 @@ QString receiverText(const alertmanager::Config& config, const std::string& name
 Forecast forecastOf(
     const AlertLabels& labels, const std::vector<std::string>& told, const lab::Snapshot& snapshot, Duration turn)
 {
-    // The first in line that is told of it is the one that sends.
+    // Of the running members that receive the alert, the one with the lowest position sends the notification.
     const lab::NodeView* sender = nullptr;
     for (const auto& node : snapshot.nodes) {
         const bool isUp = node.state == lab::NodeState::Running || node.state == lab::NodeState::Settling;

@@ -1,7 +1,7 @@
 #pragma once
 
-// What would become of an alert if it fired now, by the configuration that an Alertmanager runs with and by what it
-// has: the same routing tree, the same matchers.
+// Predicts what would happen to an alert if it fired now, from an Alertmanager's running configuration, silences and
+// alerts. It uses the real routing tree and matchers.
 
 #include "exercise/snapshot.h"
 #include "gui/operate/cluster/alert_texts.h"
@@ -13,19 +13,20 @@
 namespace halab::app {
 
 struct Forecast {
-    /// One message for each route that takes it.
+    /// The notification that one matching route would send.
     struct Message {
         QString group; ///< {job="app"}
         QString receiver; ///< "team (webhook)"
         QString when; ///< "after 30 s"
-        std::string key; ///< of the group, as the Alertmanagers call it
+        std::string key; ///< Alertmanager's aggregation group key
     };
     std::vector<Message> messages = {};
-    QString muted = {}; ///< by what; empty = by nothing
-    QString mistake = {}; ///< why nothing can be said
+    QString muted = {}; ///< such as "by a silence"; empty if the alert isn't muted
+    QString mistake = {}; ///< why no forecast is possible, or empty
 };
 
-/// `turn`: how long a member waits for each one before it in line (--cluster.peer-timeout).
+/// Forecasts an alert that is sent to the named `alertmanagers`. `peerTimeout` is how long a member waits per position
+/// in the cluster (--cluster.peer-timeout).
 Forecast forecastOf(
     const AlertLabels& labels, const std::vector<std::string>& told, const lab::Snapshot& snapshot, Duration turn);
 

@@ -11,7 +11,7 @@ QString kindsText(lab::NodeKind kind) { return QCoreApplication::translate("Kind
 
 namespace {
 
-/// Sharp on every screen.
+/// Calls `draw` on a transparent square pixmap at the device pixel ratio.
 template <class Draw> QPixmap drawnPixmap(int side, const Draw& draw)
 {
     const qreal ratio = qApp->devicePixelRatio();

@@ -1,5 +1,7 @@
 #pragma once
 
+// Translated names and icons for the node kinds.
+
 #include "gui/kit/theme/shapes.h"
 
 #include <QPixmap>
@@ -9,9 +11,9 @@ namespace halab::app {
 
 QString kindText(lab::NodeKind kind); ///< "Target"
 QString kindsText(lab::NodeKind kind); ///< "Targets"
-/// The shape that it has in the picture, `side` high.
+/// Renders the kind's shape from the topology view, `side` pixels square.
 QPixmap kindPixmap(lab::NodeKind kind, int side);
-/// A symbol of the same sharpness: an icon has it in two sizes only.
+/// Renders a symbol sharply at any size. The symbol's QIcon only has two sizes.
 QPixmap symbolPixmap(Symbol symbol, const QColor& color, int side);
 
 } // namespace halab::app

@@ -32,7 +32,7 @@ lab::FlagValues changedFlags(const std::vector<std::string>& before, const std::
         old.erase(name);
     }
     for (const auto& [name, values] : old)
-        out[name] = {}; // not given any more
+        out[name] = {}; // the flag was removed
     return out;
 }
 
@@ -85,12 +85,12 @@ std::optional<std::string> withChange(const std::string& current, const std::str
     const auto old = splitAt(before, '\n'), now = splitAt(after, '\n');
     auto lines = splitAt(current, '\n');
     const auto shorter = std::min(old.size(), now.size());
-    std::size_t first = 0, last = 0; // lines that are equal at the start, and at the end
+    std::size_t first = 0, last = 0; // numbers of common lines at the start and at the end
     while (first < shorter && old[first] == now[first])
         ++first;
     while (last < shorter - first && old[old.size() - 1 - last] == now[now.size() - 1 - last])
         ++last;
-    // The changed lines with one more on either side have to stand there once, as they were.
+    // The old lines, plus one line of context on each side, must occur exactly once.
     const std::size_t above = first > 0 ? 1 : 0, below = last > 0 ? 1 : 0;
     const Lines wanted(old.begin() + std::ptrdiff_t(first - above), old.end() - std::ptrdiff_t(last - below));
     const auto place = std::search(lines.begin(), lines.end(), wanted.begin(), wanted.end());

@@ -1,6 +1,6 @@
 #pragma once
 
-// What a change of the user's files means for the nodes that already run with them.
+// Translates a change to the user's files into updates for the nodes that are already running.
 
 #include "analysis/cluster/cluster.h"
 #include "cluster/nodes/faults.h"
@@ -12,22 +12,23 @@
 
 namespace halab::app {
 
-/// A file or the flags of one node, before and after.
+/// A change to one file of a node, or to its flags.
 struct NodeChange {
     std::string node;
-    std::string file, before, after; ///< empty `file`: only the flags have changed
+    std::string file, before, after; ///< the path and the old and new text; all empty for a change of flags
     lab::FlagValues flags;
 };
 
-/// Nodes that only one of the two has are left out.
+/// Compares the files and flags of each node. Nodes that exist in only one version are ignored.
 Result<std::vector<NodeChange>> changesBetween(const deploy::ClusterFiles& before, const deploy::ClusterFiles& after);
 std::vector<NodeChange> changesBetween(
     const std::vector<lab::NodeSpec>& before, const std::vector<lab::NodeSpec>& after);
 
-/// What makes a node run with it.
+/// Returns the commands that apply `change` and then reload or restart the node.
 std::vector<lab::LabCommand> commandsFor(const NodeChange& change);
 
-/// `current` with the change that leads from `before` to `after`; nothing where its lines have become others.
+/// Applies the diff from `before` to `after` to `current`. Returns std::nullopt if the affected lines have changed or
+/// are ambiguous.
 std::optional<std::string> withChange(const std::string& current, const std::string& before, const std::string& after);
 
 } // namespace halab::app

@@ -11,7 +11,7 @@ namespace halab::app {
 
 namespace missing_files {
 
-/// The first word that names a file of a configuration; empty if none does.
+/// Returns the first configuration file name in `text`, or an empty string.
 QString fileIn(const QString& text)
 {
     static const QRegularExpression file(QStringLiteral("(?:\\./)?([\\w./-]{1,200}\\.(?:ya?ml|json|tmpl|rules))\\b"),
@@ -21,7 +21,8 @@ QString fileIn(const QString& text)
 
 QString lastPartOf(std::string_view path) { return QString::fromStdString(std::string(halab::fileNameOf(path))); }
 
-/// As the user's line calls it, which comes before the server's name for it. Empty for a folder.
+/// Returns the name of a mounted file as written in the user's source line, or else its name on the server. Returns an
+/// empty string for a folder.
 QString nameOf(const deploy::Reading& reading, const deploy::File& file)
 {
     constexpr qsizetype lineMax = 1000;
@@ -51,7 +52,7 @@ QStringList of(const deploy::Reading& reading, const deploy::Server& server)
         return !mounted.document.known && !deploy::below(deploy::tidyPath(mounted.path), given->value).empty();
     };
     if (given != nullptr && !server.prometheus && !server.alertmanager &&
-        (server.image.empty() || std::ranges::any_of(server.files, mayHoldIt))) // else it is the image's own
+        (server.image.empty() || std::ranges::any_of(server.files, mayHoldIt))) // otherwise the image supplies the file
         addUnlessMounted(*given);
     if (server.prometheus && !server.prometheus->areRulesKnown)
         std::ranges::for_each(server.prometheus->ruleFiles, addUnlessMounted);

@@ -6,8 +6,9 @@
 
 namespace halab::app {
 
-/// Configurations, rules and templates that files which came alone name, and that are not at hand. Sorted. Of a mounted
-/// folder only the server's configuration is known to be in it.
+/// Returns the sorted names of configuration, rule and template files that are referenced but weren't provided. Only
+/// considers files that were opened individually, without their folder. A mounted folder is only assumed to contain the
+/// server's main configuration.
 QStringList missingFiles(const deploy::Reading& reading);
 
 } // namespace halab::app

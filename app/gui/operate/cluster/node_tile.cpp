@@ -32,7 +32,7 @@ NodeTile::NodeTile(lab::NodeKind kind, QWidget* parent)
 
 void NodeTile::dress()
 {
-    constexpr double side = 2; // letters
+    constexpr double side = 2; // in multiples of the font size
     const int pixels = qRound(side * Theme::letter());
     setFont(Theme::font(0.88));
     setIcon(QIcon(kindPixmap(m_kind, pixels)));
@@ -46,14 +46,14 @@ void NodeTile::mousePressEvent(QMouseEvent* event)
     QToolButton::mousePressEvent(event);
 }
 
-/// Within this window alone, hence without the system's own way to drag, which waits until it ends.
+/// Implements dragging without QDrag, which blocks until the drop. The drag never leaves this window.
 void NodeTile::mouseMoveEvent(QMouseEvent* event)
 {
     const bool isFar = (event->pos() - m_pressedAt).manhattanLength() >= QApplication::startDragDistance();
     if (!(event->buttons() & Qt::LeftButton) || (!m_dragged && !isFar))
         return QToolButton::mouseMoveEvent(event);
     if (!m_dragged) {
-        setDown(false); // it is no click any more
+        setDown(false); // cancel the click
         m_dragged = new QLabel(window());
         m_dragged->setAttribute(Qt::WA_TransparentForMouseEvents);
         m_dragged->setPixmap(icon().pixmap(iconSize()));

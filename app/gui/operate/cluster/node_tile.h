@@ -11,7 +11,7 @@ namespace halab::app {
 
 class TopologyView;
 
-/// One more node of a kind: by a click, or by dragging it into the picture.
+/// A button that adds a node of one kind when it is clicked or dragged into the topology view.
 class NodeTile : public QToolButton {
     Q_OBJECT
 
@@ -32,7 +32,7 @@ private:
 
     lab::NodeKind m_kind;
     QPoint m_pressedAt;
-    QPointer<QLabel> m_dragged; ///< what follows the mouse or the finger
+    QPointer<QLabel> m_dragged; ///< follows the pointer during a drag
     QPointer<TopologyView> m_over;
 };
 

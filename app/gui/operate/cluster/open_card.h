@@ -10,16 +10,17 @@ namespace halab::app {
 
 class WrapLabel;
 
-/// "Open your own files": a field to drop them on, buttons for who would rather choose, and what is promised.
+/// The "Open your own files" card: a drop area, buttons to choose files or a folder, and assurances about how the files
+/// are treated.
 class OpenCard : public QFrame {
     Q_OBJECT
 
 public:
     explicit OpenCard(QWidget* parent = nullptr);
 
-    /// What would be opened if somebody dropped it now; empty: nobody drags anything.
+    /// Shows the name of what is being dragged. An empty name restores the normal prompt.
     void offer(const QString& what);
-    /// Why something could not be opened, in the parser's words; empty: nothing to say.
+    /// Shows why the files couldn't be opened. Empty strings hide the error.
     void complain(const QString& title, const QString& why);
     QString complaint() const;
     QPushButton* filesButton() const { return m_files; }

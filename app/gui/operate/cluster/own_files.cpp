@@ -22,11 +22,12 @@ namespace halab::app {
 
 namespace own_files {
 
+/// The translation context for this file.
 struct FilesText {
     Q_DECLARE_TR_FUNCTIONS(OwnFiles)
 };
 
-/// The folder that holds all of them.
+/// Returns the deepest folder that contains all of `paths`.
 QString commonFolder(const QStringList& paths)
 {
     QString common;
@@ -88,7 +89,7 @@ Result<OwnFiles> OwnFiles::read(const QStringList& paths)
         return out;
     if (!out.m_reading.errors.empty())
         return tl::unexpected(out.m_reading.errors.front());
-    for (const auto& [name, text] : out.m_texts) // a broken configuration is nobody's, and says why itself
+    for (const auto& [name, text] : out.m_texts) // invalid YAML yields no server, so report its parse error
         if (name.ends_with(".yml") || name.ends_with(".yaml"))
             if (auto loaded = yaml::load(text, name, yaml::Dialect::GoV2); !loaded)
                 return tl::unexpected(std::move(loaded).error());
@@ -121,7 +122,7 @@ Status OwnFiles::lookAtLab()
     m_reading = {};
     for (const auto& [path, text] : m_texts) {
         HALAB_TRY(disk.replace(inside + path, text));
-        m_reading.files[inside + path] = text; // a comment there may allow a rule
+        m_reading.files[inside + path] = text; // the linter needs the text for suppression comments
     }
     auto deployment = deploy::readLabFolder(disk, folder);
     HALAB_TRY(deployment);

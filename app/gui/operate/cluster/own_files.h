@@ -1,7 +1,7 @@
 #pragma once
 
-// Files of the user that say how Prometheus and Alertmanager are run. They are read once, and never written: what is
-// mended is mended here.
+// An in-memory copy of the user's Prometheus and Alertmanager deployment files, with the parsed deployment and its lint
+// findings. Repairs change only this copy; the originals are never written.
 
 #include "analysis/cluster/cluster.h"
 #include "check/coverage.h"
@@ -22,20 +22,20 @@ namespace halab::app {
 
 class OwnFiles {
 public:
-    /// What was named, and of a file also what it names itself: rules, templates, what a compose file mounts. Nothing
-    /// is read that does not lie in the folder of the file. The error is a parser's, with file and line, where there is
-    /// one.
+    /// Reads `paths` and the files they refer to, such as rules, templates and Compose mounts. References outside the
+    /// common folder of `paths` are not followed. Parse errors include the file and line.
     static Result<OwnFiles> read(const QStringList& paths);
 
-    /// A cluster that was built here: the files of its lab folder.
+    /// Loads the generated lab files of a cluster that was built in HA Lab.
     static Result<OwnFiles> ofLab(std::map<std::string, std::string> files);
+    /// Returns true if this object was created by fromLabFiles().
     bool isLab() const { return m_isLab; }
 
-    /// Of what read() has read, for a tab that is loaded again.
+    /// Serializes the files loaded by read(), so that they survive a reload of the browser tab.
     QCborMap toRecord() const;
     static Result<OwnFiles> fromRecord(const QCborMap& record);
 
-    const std::map<std::string, std::string>& texts() const { return m_texts; } ///< by their names below folder()
+    const std::map<std::string, std::string>& texts() const { return m_texts; } ///< by path relative to folder()
     const QString& folder() const { return m_folder; }
     QString title() const { return m_title; } ///< "compose.yaml", or the folder's name
 
@@ -44,31 +44,33 @@ public:
     const std::vector<deploy::lint::Finding>& findings() const { return m_findings; }
     deploy::lint::Coverage coverage() const { return deploy::lint::coverageOf(m_reading); }
 
-    /// Does a finding's repair to the text here, and looks at all again.
+    /// Applies a finding's repair to the in-memory text, then parses and lints everything again.
     Status mend(const deploy::lint::Finding& finding);
-    /// The cluster that the files describe.
+    /// Generates the lab files for the cluster that these files describe.
     Result<deploy::ClusterFiles> cluster() const;
 
 private:
+    /// Parses m_texts and lints the result.
     Status look();
     Status lookAtLab();
 
     QString m_folder, m_title;
     bool m_isLab = false;
     std::map<std::string, std::string> m_texts;
-    std::set<std::string> m_unread, m_alone; ///< see deploy::Files
+    /// files that weren't read, and files opened without their folder; see deploy::Files
+    std::set<std::string> m_unread, m_alone;
     deploy::Reading m_reading;
     std::vector<deploy::lint::Finding> m_findings;
 };
 
-/// The folder of a lab that a path names, if it is one: the folder itself, or lab.yaml in it. Else empty.
+/// Returns the lab folder if `path` is one or is its lab.yaml. Otherwise returns an empty string.
 QString labFolderOf(const QString& path);
 
-/// What would be opened, in a few words: "compose.yaml and 3 files beside it". Empty: none of it can be a cluster.
-/// Asked while somebody drags files, so it looks at names and little else.
+/// Describes what dropping `paths` would do, such as "Open compose.yaml and 3 more". Returns an empty string if they
+/// can't be opened. Called during a drag, so it only examines file names.
 QString openableText(const QStringList& paths);
 
-/// "2 Prometheus, 3 Alertmanagers"
+/// Formats the counts as "2 Prometheus, 3 Alertmanagers".
 QString countedText(int prometheus, int alertmanagers);
 
 } // namespace halab::app

@@ -1,4 +1,4 @@
-// The user's files as a browser's tab keeps them.
+// Serializes OwnFiles to CBOR for the browser's per-tab storage.
 
 #include "gui/operate/cluster/own_files.h"
 

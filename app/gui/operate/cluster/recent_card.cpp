@@ -61,7 +61,7 @@ RecentCard::RecentCard(const RecentCluster& cluster, QWidget* parent)
     column->addWidget(what);
     column->addLayout(foot);
     for (auto* label : findChildren<QLabel*>())
-        label->setAttribute(Qt::WA_TransparentForMouseEvents); // the card is one button
+        label->setAttribute(Qt::WA_TransparentForMouseEvents); // the entire card is one button
     setToolTip(wordsHere(shownText(cluster.paths.join(u'\n'))));
     setAccessibleName((QStringList{title, about, when} + found).join(QStringLiteral(", ")));
     connect(

@@ -11,7 +11,7 @@ namespace halab::app {
 
 class ElidedLabel;
 
-/// A cluster that ran before: a click starts it again, its menu forgets it.
+/// A card for a recently used cluster. Clicking it starts the cluster, and its menu removes it from the list.
 class RecentCard : public QAbstractButton {
     Q_OBJECT
 

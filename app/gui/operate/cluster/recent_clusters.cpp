@@ -126,7 +126,7 @@ void RecentClusters::rememberFolder(const QString& folder)
 void RecentClusters::add(const RecentCluster& cluster)
 {
     auto all = load();
-    if (all.size() >= keptMax) // what is gone goes first
+    if (all.size() >= keptMax) // evict entries with missing files first
         all = openable();
     all.removeIf([&](const RecentCluster& one) { return one.isSame(cluster); });
     all.prepend(cluster);
@@ -143,7 +143,7 @@ void RecentClusters::forget(const RecentCluster& cluster)
 QString whenText(const QDateTime& when, const QDateTime& now)
 {
     const auto days = when.date().daysTo(now.date());
-    const QLocale locale(QString::fromStdString(Words::language())); // as the texts are
+    const QLocale locale(QString::fromStdString(Words::language())); // match the UI language
     if (days == 0)
         return QCoreApplication::translate("RecentClusters", "today, %1").arg(when.toString(QStringLiteral("HH:mm")));
     return days == 1 ? QCoreApplication::translate("RecentClusters", "yesterday")

@@ -1,6 +1,6 @@
 #pragma once
 
-// The clusters that were started last, kept in the settings: to start one again is one click.
+// The list of recently started clusters, stored in the settings so that one click can start them again.
 
 #include "analysis/cluster/cluster.h"
 
@@ -13,15 +13,16 @@ namespace halab::app {
 struct ClusterStart;
 
 struct RecentCluster {
-    QStringList paths; ///< files and folders of the user; empty = it was built here
-    deploy::ClusterCounts counts = {}; ///< of one that was built here
+    QStringList paths; ///< the user's files and folders; empty if built from node counts
+    deploy::ClusterCounts counts = {}; ///< only used if `paths` is empty
     QString title, about;
     int errors = 0, warnings = 0, hints = 0;
-    bool isChecked = false; ///< the three say something
+    bool isChecked = false; ///< the three finding counts are valid
     QDateTime when;
 
-    /// One of its files is not there any more.
+    /// Returns true if any of `paths` no longer exists.
     bool isGone() const;
+    /// Returns true if both have the same paths or, for built clusters, the same counts.
     bool isSame(const RecentCluster& other) const;
 };
 
@@ -30,10 +31,11 @@ public:
     static constexpr int keptMax = 24;
 
     static QList<RecentCluster> load(); ///< the newest first
-    /// Without those that are gone. They may come back with a drive, or be another tab's.
+    /// Returns the entries whose files exist. The others stay stored, because they may be on an unmounted drive or
+    /// belong to another browser tab.
     static QList<RecentCluster> openable();
     static void remember(const ClusterStart& start, const QStringList& paths);
-    /// A lab folder that a cluster was saved to, or opened from.
+    /// Adds a lab folder that a cluster was saved to or opened from.
     static void rememberFolder(const QString& folder);
     static void forget(const RecentCluster& cluster);
 
@@ -42,7 +44,7 @@ private:
     static void save(const QList<RecentCluster>& all);
 };
 
-/// "today, 14:20", "yesterday", "12 March"
+/// Formats a time as "today, 14:20", "yesterday" or "12 March".
 QString whenText(const QDateTime& when, const QDateTime& now);
 
 } // namespace halab::app

@@ -1,6 +1,6 @@
 #pragma once
 
-// How often the receivers were told of an alert: from what the Alertmanagers have sent for its groups.
+// Counts the notifications sent for an alert, from the notification events of its aggregation groups.
 
 #include "base/time.h"
 #include "host/trace.h"
@@ -16,13 +16,14 @@ public:
     void take(const std::vector<Event>& events);
     void clear() { m_sent.clear(); }
 
-    /// Messages that said "firing" in these groups since then. Where several services are told, of the one that got
-    /// most.
+    /// Counts the firing notifications for `groups` between `since` and `until`. If there are several groups or
+    /// integrations, returns the highest count of any one pair.
     int of(const std::vector<std::string>& groups, Time since, Time until) const;
 
 private:
     struct Sent {
         Time at = zeroTime;
+        /// The group key, and "receiver/integration".
         std::string group, service;
     };
     std::deque<Sent> m_sent;

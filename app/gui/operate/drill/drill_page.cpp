@@ -40,7 +40,7 @@ void DrillPage::start(int failures)
     m_isChosen = m_isStopped = false;
     m_work->begin(m_subject, m_options);
     m_parts->setCurrent(m_parts->button(drill_part::table) != nullptr ? drill_part::table : drill_part::finding);
-    focusFirst(); // the button that was pressed goes
+    focusFirst(); // the clicked button is about to be hidden
     endWatching();
     take({});
 }

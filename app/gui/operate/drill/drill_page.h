@@ -1,7 +1,7 @@
 #pragma once
 
-// Drill…: each failure of a cluster against each promise, and the story of what breaks. A simulated copy is drilled;
-// the cluster itself waits meanwhile.
+// The "Drill…" page. It tests every failure of a cluster against every promise, and explains each violation. The drill
+// runs on a simulated copy while the cluster itself is paused.
 
 #include "gui/operate/drill/drill_work.h"
 
@@ -30,27 +30,28 @@ class DrillPage : public QWidget {
     Q_OBJECT
 
 public:
-    /// Makes the cluster that was drilled from the first into the second. False: it stays as it is.
+    /// Updates the running cluster from the first configuration to the second. Returns false if it was left unchanged.
     using Change = std::function<bool(const lab::drill::Cluster&, const lab::drill::Cluster&)>;
 
     explicit DrillPage(QWidget* parent = nullptr);
 
-    /// Begins with all single failures. Without `change`, a repair is made to the drill's copy alone.
+    /// Starts a drill of all single failures. Without `updateCluster`, repairs only affect the drill's copy.
     void begin(const QString& title, deploy::Subject subject, Change change = {});
-    /// Nothing more is computed.
+    /// Cancels all background work.
     void leave();
     void focusFirst();
-    /// What each drill begins with, but for the number of failures.
+    /// Sets the options for later drills. The page overrides the number of simultaneous failures.
     void setOptions(const lab::drill::Options& options) { m_options = options; }
 
     const DrillNews& news() const { return m_news; }
-    std::optional<std::size_t> chosenFinding() const; ///< in the report of news()
+    std::optional<std::size_t> chosenFinding() const; ///< index into the report's findings
     DrillWork& work() const { return *m_work; }
 
 Q_SIGNALS:
     void backWanted();
     void themeWanted();
     void linkWanted();
+    /// Emitted when the recording for "Watch it" is ready.
     void recordingMade(const QByteArray& file, const halab::lab::drill::Finding& finding);
 
 protected:
@@ -58,6 +59,7 @@ protected:
     void resizeEvent(QResizeEvent* event) override;
 
 private:
+    /// An entry of the undo stack.
     struct Repaired {
         deploy::Subject before;
         bool isInCluster = false;
@@ -85,13 +87,13 @@ private:
     DrillWork* m_work;
     lab::drill::Options m_options;
     deploy::Subject m_subject;
-    std::vector<Repaired> m_repairs; ///< the latest last
+    std::vector<Repaired> m_repairs; ///< undo stack, newest last
     Change m_change;
     DrillNews m_news;
-    std::string m_finding; ///< the id of the one that is shown; their places change
-    bool m_isChosen = false; ///< by the user; until then the first finding is shown
+    std::string m_finding; ///< an id, because indexes change while the drill runs
+    bool m_isChosen = false; ///< until then, the first finding is shown
     bool m_isStopped = false;
-    std::optional<lab::drill::Finding> m_watched; ///< whose recording is being made
+    std::optional<lab::drill::Finding> m_watched;
 
     RunHead* m_head;
     Announcer* m_announcer;

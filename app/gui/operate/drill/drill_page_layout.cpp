@@ -1,4 +1,4 @@
-// What stands where on the page of a drill, in large and in small windows.
+// Builds the widgets of DrillPage and adapts their layout to the window size.
 
 #include "gui/kit/theme/theme.h"
 #include "gui/kit/widgets/elided_label.h"
@@ -22,7 +22,8 @@ namespace halab::app {
 
 namespace drill_layout {
 
-/// In letters: a narrower window shows one part at a time, a lower one leaves out what the tab of limits has, too.
+/// In multiples of the font size. A narrower window shows one tab at a time, and a shorter one hides the summary and
+/// the legend.
 constexpr int wideFrom = 76, highFrom = 44;
 
 template <class Widget> Widget* named(Widget* widget, const char* name)
@@ -199,7 +200,8 @@ void DrillPage::connectParts()
             m_parts->setCurrent(drill_part::finding);
         showChosen();
     });
-    for (const auto signal : {&DrillTable::clicked, &DrillTable::activated}) // where the story is not beside the table
+    // in a narrow window, the details are on another tab
+    for (const auto signal : {&DrillTable::clicked, &DrillTable::activated})
         connect(m_table, signal, this, [this] {
             m_parts->setCurrent(drill_part::finding);
             focusFirst();
@@ -230,7 +232,7 @@ void DrillPage::connectParts()
     connect(&Theme::instance(), &Theme::changed, this, &DrillPage::arrange);
 }
 
-/// The tabs move with the window's width.
+/// Recomputes the tab order first, because the tab strip moves with the window's width.
 bool DrillPage::focusNextPrevChild(bool next)
 {
     const auto order = focusOrder(this);
@@ -256,7 +258,7 @@ void DrillPage::arrange()
         parts.prepend({.id = drill_part::table, .title = tr("Table")});
     m_parts->setTabs(parts);
     auto* home = static_cast<QBoxLayout*>(isWide ? m_side->layout() : layout()->itemAt(1)->layout());
-    if (home->indexOf(m_parts) < 0) { // above what they change
+    if (home->indexOf(m_parts) < 0) { // put the tabs above the content that they switch
         m_parts->setContentsMargins(isWide ? 14 : 4, 0, 4, 0);
         home->insertWidget(isWide ? 0 : 1, m_parts);
         m_parts->show();

@@ -19,7 +19,7 @@ namespace drill_table {
 using lab::drill::Cell, lab::drill::promises, lab::drill::Row;
 using Verdict = Cell::Verdict;
 
-/// A narrow table has it in the place of the promises' columns: the worst of them.
+/// The column that shows each row's worst cell. It replaces the promise columns in a narrow table.
 constexpr int worstColumn = 1 + int(promises.size());
 
 std::size_t worstOf(const Row& row)
@@ -29,12 +29,12 @@ std::size_t worstOf(const Row& row)
 
 } // namespace drill_table
 
-/// A line for each row of the report, and one for the heading of each section.
+/// The model of DrillTable. It has one line per report row, plus a heading line between sections.
 class DrillModel : public QAbstractTableModel {
 public:
     using QAbstractTableModel::QAbstractTableModel;
 
-    /// True if the lines are others than before.
+    /// Returns true if the set of rows changed, which resets the model.
     bool take(const std::vector<lab::drill::Row>& rows)
     {
         const auto title = &lab::drill::Row::title;
@@ -56,7 +56,7 @@ public:
         return true;
     }
 
-    /// Null for a heading.
+    /// Returns nullptr for a heading or an invalid line.
     const lab::drill::Row* rowAt(int line) const
     {
         const bool isRow = line >= 0 && line < int(m_lines.size()) && !m_lines[std::size_t(line)].isHeading;
@@ -118,6 +118,7 @@ public:
     }
 
 private:
+    /// A table line: the report row at index `row`, or the heading of that row's section.
     struct Line {
         std::size_t row = 0;
         bool isHeading = false;
@@ -134,7 +135,8 @@ private:
 
 namespace drill_table {
 
-/// What is broken is filled and has a word, what cannot be avoided has an outline: no colour stands alone.
+/// Paints a broken promise filled and an unavoidable violation outlined, with a text or symbol, so that colour is never
+/// the only cue.
 void paintCell(QPainter& painter, const QRectF& box, const Cell& cell, const QString& word)
 {
     const auto& theme = Theme::instance();
@@ -260,7 +262,8 @@ void DrillTable::resizeEvent(QResizeEvent* event)
     arrange();
 }
 
-/// Each column is as wide as its words. Where they leave the failures no room, one column stands for all.
+/// Sizes each column to its contents. If that leaves too little space for the failure names, shows only the
+/// worst-result column.
 void DrillTable::arrange()
 {
     using drill_table::worstColumn;

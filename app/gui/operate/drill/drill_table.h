@@ -1,6 +1,6 @@
 #pragma once
 
-// A drill's failures and promises as a table, which fills in while the drill runs.
+// The table of failures (rows) against promises (columns), which fills in while a drill runs.
 
 #include "drill/report.h"
 
@@ -18,17 +18,17 @@ class DrillTable : public QTableView {
 public:
     explicit DrillTable(QWidget* parent);
 
-    /// The chosen cell stays.
+    /// Updates the rows and preserves the current cell.
     void showRows(const std::vector<lab::drill::Row>& rows);
-    /// Chooses the first cell that shows a finding.
+    /// Selects the first cell that refers to the finding with this index.
     void goToFinding(std::size_t finding);
 
-    const lab::drill::Row* currentRow() const; ///< null = none is chosen
-    /// That of the chosen cell, or else the worst of its row.
+    const lab::drill::Row* currentRow() const; ///< nullptr if no row is selected
+    /// Returns the finding index of the current cell, or else of the worst cell in its row.
     std::optional<std::size_t> currentFinding() const;
 
 Q_SIGNALS:
-    void chosen(); ///< another cell, by the user
+    void chosen();
 
 protected:
     void resizeEvent(QResizeEvent* event) override;
@@ -40,7 +40,7 @@ private:
     DrillModel* m_model;
 };
 
-/// "kept, +15 s", "broken: lost": a cell in words.
+/// Describes a cell, such as "kept (+15 s)" or "broken (lost)".
 QString drillCellText(const lab::drill::Cell& cell);
 
 } // namespace halab::app

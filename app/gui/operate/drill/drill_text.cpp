@@ -27,7 +27,7 @@ const QString title = QStringLiteral("title"), section = QStringLiteral("section
 DrillText::DrillText(QWidget* parent)
     : QScrollArea(parent)
 {
-    setObjectName(QStringLiteral("cardList")); // it has that look when it has the focus
+    setObjectName(QStringLiteral("cardList")); // reuses the focus style of card lists
     setWidgetResizable(true);
     setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
     setFocusPolicy(Qt::StrongFocus);
@@ -105,7 +105,7 @@ void DrillText::showLimits(const lab::drill::Report& report)
     showBlocks(std::move(blocks));
 }
 
-/// A screen reader gets all of it as the description of this one widget.
+/// Also sets the complete text as this widget's accessible description.
 void DrillText::showBlocks(QList<Block> blocks)
 {
     blocks.removeIf([](const Block& block) { return block.text.isEmpty(); });
@@ -116,7 +116,7 @@ void DrillText::showBlocks(QList<Block> blocks)
     auto* column = new QVBoxLayout(body);
     column->setContentsMargins(12, 8, 12, 8);
     column->setSpacing(5);
-    static const QRegularExpression digit(QStringLiteral("[1-9]")); // times stand in a column
+    static const QRegularExpression digit(QStringLiteral("[1-9]")); // measure all digits as 0 so that times align
     QStringList spoken;
     for (const auto& [text, role, mark] : m_blocks) {
         auto* label = new WrapLabel(body);

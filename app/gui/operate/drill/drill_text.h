@@ -1,6 +1,7 @@
 #pragma once
 
-// The texts beside a drill's table: the story of a finding, a row without one, or the limits of the drill.
+// The details pane next to the drill table. It shows the story of a finding, the verdicts of a row without findings, or
+// the drill's limits.
 
 #include "analysis/causes/drilled.h"
 
@@ -15,17 +16,18 @@ class DrillText : public QScrollArea {
 public:
     explicit DrillText(QWidget* parent);
 
-    /// `isExplained`: no cause will come any more.
+    /// Shows the finding at `index`. `isDrillFinished` means that a missing cause will no longer be found.
     void showFinding(const deploy::Drilled& drilled, std::size_t index, bool isExplained);
-    /// Null: nothing is chosen.
+    /// Shows a row's verdict for each promise, or only explains the promises if `row` is nullptr.
     void showRow(const lab::drill::Row* row);
     void showLimits(const lab::drill::Report& report);
 
 private:
+    /// One paragraph of the pane.
     struct Block {
         QString text;
-        QString role = {}; ///< of a label, as the theme has them
-        QString mark = {}; ///< stands before it: a time, a dash
+        QString role = {}; ///< the label's style sheet role
+        QString mark = {}; ///< shown left of the text: a time or a dash
 
         bool operator==(const Block&) const = default;
     };

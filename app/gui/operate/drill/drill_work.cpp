@@ -17,7 +17,8 @@ namespace drill_work {
 
 constexpr qint64 pieceMs = 80, newsMs = 250;
 
-/// Calls `step` until it says that all is done, but not much longer than the window may stand still.
+/// Calls `step` until it returns true or timeSliceMs has passed, to keep the GUI responsive. Returns true if the work
+/// is complete.
 bool isDoneInPiece(const std::function<bool()>& step)
 {
     QElapsedTimer piece;
@@ -93,7 +94,7 @@ void DrillWork::record(const std::shared_ptr<const lab::drill::Scenario>& scenar
         auto& step = *steps;
         if (!wish->isWanted)
             return false;
-        if (!step) // a world belongs to the thread that has made it
+        if (!step) // a simulated world must be created on the thread that uses it
             step = beginRecording(*scenario, finding.run, finding.headline);
         std::optional<Result<std::string>> bytes;
         if (!drill_work::isDoneInPiece([&] { return (bytes = step()).has_value(); }))

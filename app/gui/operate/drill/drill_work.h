@@ -1,6 +1,7 @@
 #pragma once
 
-// Runs a drill beside the window, or between its frames where there is one thread, and brings back what is known.
+// Runs drills and recordings on a worker thread, or in time slices if there are no threads, and reports their progress
+// on the GUI thread.
 
 #include "analysis/causes/drilled.h"
 
@@ -11,11 +12,13 @@
 
 namespace halab::app {
 
+/// The results of a drill so far.
 struct DrillNews {
     deploy::Drilled drilled = {};
     std::shared_ptr<const lab::drill::Scenario> scenario = {};
+    /// True while the drill searches for the causes of its findings.
     bool isExplaining = false;
-    bool isOver = false; ///< the last news of this drill
+    bool isOver = false; ///< this is the drill's last update
 };
 
 class DrillWork : public QObject {
@@ -25,28 +28,31 @@ public:
     explicit DrillWork(QObject* parent);
     ~DrillWork() override;
 
-    /// As in a browser, also where there are threads.
+    /// Forces the time-sliced mode of the browser, even if threads are available.
     void useOneThread() { m_isInSteps = true; }
 
-    /// Of the drill before, nothing more is heard.
+    /// Starts a drill, and cancels any previous drill or recording.
     void begin(const deploy::Subject& subject, const lab::drill::Options& options);
-    /// It ends soon, with news of what is known.
+    /// Stops the drill early. A final update with the partial results still follows.
     void stop();
-    /// Answered by recorded or failed, unless another one is asked for before that.
+    /// Records the run of `finding` and emits recorded() or recordingFailed(), unless a later request replaces this
+    /// one.
     void record(const std::shared_ptr<const lab::drill::Scenario>& scenario, const lab::drill::Finding& finding);
-    /// Nothing more is heard, of a drill or of a recording.
+    /// Cancels the drill and the recording. Neither emits any more signals.
     void drop();
 
 Q_SIGNALS:
     void progressed(const halab::app::DrillNews& news);
     void recorded(const QByteArray& file);
-    void failed(const QString& why); ///< of a recording
+    void failed(const QString& why);
 
 private:
-    /// Shared with the work. On the window's thread, work that is still wanted means that this object lives.
+    /// Flags shared with a background job. `isActive` is cleared on cancellation and destruction, so on the GUI thread
+    /// it also proves that the runner still exists.
     struct Wish {
         std::atomic<bool> isWanted = true, isStopped = false;
     };
+    /// Cancels the job of `token`, then replaces the token with a new one and returns it.
     static std::shared_ptr<Wish> renew(std::shared_ptr<Wish>& wish);
 
     std::shared_ptr<Wish> m_drill, m_recording;

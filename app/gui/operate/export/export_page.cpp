@@ -29,7 +29,7 @@ namespace {
 
 QString summary(const deploy::WrittenFile& file) { return QString::fromStdString(deploy::changesOf(file)); }
 
-/// Files by folders, those of the top first.
+/// Returns the rows of the file list: top-level files first, then the others grouped by folder.
 QList<PairList::Row> rowsOf(const deploy::Export& what)
 {
     QList<PairList::Row> top, below;
@@ -87,7 +87,8 @@ void ExportPage::make()
         return;
     }
     m_export = std::move(*made);
-    m_trial->prepare(m_export, qobject_cast<QLineEdit*>(focusWidget()) != nullptr); // not after each letter
+    // don't start a trial after every keystroke
+    m_trial->prepare(m_export, qobject_cast<QLineEdit*>(focusWidget()) != nullptr);
     m_files->show(rowsOf(m_export));
     showFile();
     showExport();

@@ -1,6 +1,7 @@
 #pragma once
 
-// Export…: what a lab becomes for real servers, before a file is written. The lab waits meanwhile.
+// The "Export…" page. It previews the files that would run a lab on real servers, tests them in a simulation (the
+// trial) and saves them. The lab is paused meanwhile.
 
 #include "base/result.h"
 #include "deploy/deployment.h"
@@ -30,16 +31,17 @@ class ExportPage : public QWidget {
 public:
     explicit ExportPage(QWidget* parent = nullptr);
 
-    /// False: the lab could not be read, and it has been said.
+    /// Shows the export of `deployment`. If that is an error, shows it to the user and returns false.
     bool begin(const QString& title, Result<deploy::Deployment> deployment);
-    /// Puts the keyboard where one would begin.
+    /// Focuses the list of export targets, or the file view if the list is hidden.
     void focusFirst();
-    /// Asks for a folder, and writes into it.
+    /// Asks for a folder and saves the export into it.
     void chooseFolder();
-    /// As soon as the export has been tried.
+    /// Writes the files to `folder`, after waiting for the trial if it hasn't finished.
     void save(const QString& folder);
     bool isTried() const { return !m_export.outcomes.empty(); }
 
+    /// Returns the view of the selected file.
     ReasonedText* text() const { return m_text; }
     ExportQuestions* questions() const { return m_questions; }
     PairList* files() const { return m_files; }
@@ -56,7 +58,7 @@ private:
     QWidget* makeLeft();
     QWidget* makeFileHead();
     QFrame* makeStatusBar();
-    /// Writes the files anew, in memory.
+    /// Generates the files in memory from the current settings.
     void make();
     void showExport();
     void takeTried(const deploy::Export& tried);
@@ -66,13 +68,13 @@ private:
 
     deploy::Deployment m_deployment;
     deploy::Export m_export;
-    QString m_wantedFolder; ///< that waits for the trial
+    QString m_wantedFolder; ///< saved to when the trial finishes
 
     QToolButton* m_back = nullptr;
     ElidedLabel* m_about = nullptr;
     QPushButton* m_save = nullptr;
     QToolButton* m_theme = nullptr;
-    TabStrip* m_parts = nullptr; ///< in a small window: one part at a time
+    TabStrip* m_parts = nullptr; ///< a small window shows one section at a time
     QBoxLayout* m_row = nullptr;
     QWidget* m_left = nullptr;
     ExportQuestions* m_questions = nullptr;
@@ -85,8 +87,8 @@ private:
     ProofList* m_proofs = nullptr;
     ExportTrial* m_trial = nullptr;
     ElidedLabel* m_checked = nullptr;
-    WrapLabel* m_notes = nullptr; ///< all that was found, and what was left out
-    QToolButton* m_open = nullptr; ///< the folder that was written
+    WrapLabel* m_notes = nullptr; ///< findings, omissions, changes and trial results
+    QToolButton* m_open = nullptr; ///< opens the folder that was saved to
 };
 
 } // namespace halab::app

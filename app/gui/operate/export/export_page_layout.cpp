@@ -1,4 +1,4 @@
-// What stands where on the page of an export, in large and in small windows.
+// Builds the widgets of ExportPage and adapts their layout to the window size.
 
 #include "gui/kit/theme/shapes.h"
 #include "gui/kit/theme/theme.h"
@@ -28,7 +28,8 @@ namespace halab::app {
 
 namespace {
 
-/// In letters: a narrower window shows the questions alone, a lower one the commands.
+/// Sizes in multiples of the font size. Below the width threshold the settings get their own tab, and below either
+/// threshold the verification commands do.
 constexpr int wideFrom = 76, highFrom = 50, leftLetters = 27, proofLetters = 15, trialLetters = 8;
 
 const QString questionsPart = QStringLiteral("questions"), filePart = QStringLiteral("file"),
@@ -200,7 +201,7 @@ void ExportPage::resizeEvent(QResizeEvent* event)
     arrange();
 }
 
-/// All at once where there is room; else a part at a time.
+/// Shows all sections together if there is space, and as tabs otherwise.
 void ExportPage::arrange()
 {
     const int letter = Theme::letter();

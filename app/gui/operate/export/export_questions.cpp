@@ -173,13 +173,13 @@ void ExportQuestions::complain(const QString& aboutNotifications)
         const auto why = field->accessibleDescription();
         if (why.isEmpty())
             continue;
-        const bool isMachine = m_machines.contains(field); // several stand side by side
+        const bool isMachine = m_machines.contains(field); // there are several, so name the field
         text = isMachine ? QStringLiteral("%1: %2").arg(field->accessibleName(), why) : why;
         about = isMachine ? m_machinesBox : field;
         break;
     }
     auto* column = static_cast<QVBoxLayout*>(layout());
-    if (column->indexOf(m_mistake) != column->indexOf(about) + 1) { // below what it is about
+    if (column->indexOf(m_mistake) != column->indexOf(about) + 1) { // move the error below its field
         column->removeWidget(m_mistake);
         column->insertWidget(column->indexOf(about) + 1, m_mistake);
     }

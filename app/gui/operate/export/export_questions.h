@@ -1,6 +1,7 @@
 #pragma once
 
-// What an export asks: where the servers will run, and what the lab cannot know.
+// The form on the export page for what a lab doesn't specify: the target platform, timings, machine addresses, and the
+// URLs for notifications and the heartbeat.
 
 #include "export/target.h"
 
@@ -22,12 +23,13 @@ public:
     explicit ExportQuestions(QWidget* parent = nullptr);
 
     const deploy::Target& target() const;
-    /// How many machines a target that asks for them needs.
+    /// Sets the number of address fields, which are shown for targets that need machines.
     void setMachineCount(int count);
-    /// As far as they can be used. A wrong one is marked, and the files are shown as without it.
+    /// Returns the entered settings. Invalid fields are highlighted and treated as empty.
     deploy::Answers answers() const;
+    /// Returns true if the last call of answers() found no invalid field.
     bool areUsable() const;
-    /// What is wrong with the answers, or else what was found about where notifications go.
+    /// Shows the error of the first invalid field, or else `receiverWarning`, which may be empty.
     void complain(const QString& aboutNotifications);
 
     PairList* targets() const { return m_targets; }

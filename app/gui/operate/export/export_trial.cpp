@@ -55,7 +55,7 @@ void ExportTrial::begin()
     setRange(0, int(m_export.trial.promises.size()));
     setValue(0);
     show();
-    // On the window's thread, a trial that is still wanted means that this object lives.
+    // The destructor clears the flag, so on the GUI thread a set flag proves that `this` is still valid.
     auto tell = [this, isWanted = m_isWanted, said = std::size_t{0}](
                     deploy::Promise now, std::size_t done, std::size_t all) mutable {
         if (*isWanted && std::exchange(said, done + 1) != done + 1)

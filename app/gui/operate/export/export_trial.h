@@ -1,6 +1,7 @@
 #pragma once
 
-// Tries an export beside the window's thread, and shows how far it has come.
+// A progress bar that runs an export's trial in the background. The trial tests the exported files against their
+// promises in a simulation.
 
 #include "export/target.h"
 
@@ -19,10 +20,10 @@ public:
     explicit ExportTrial(QWidget* parent);
     ~ExportTrial() override;
 
-    /// Ends the trial before. This one begins after a pause in which the answers may change again, or if `waits` only
-    /// when it is needed.
+    /// Cancels the previous trial and schedules a new one after a short delay, in case the settings change again. If
+    /// `waitsForStart` is true, the trial only runs when start() is called.
     void prepare(deploy::Export what, bool waits);
-    /// At once, unless it has begun.
+    /// Starts the trial now, unless it is already running.
     void begin();
     void end();
 
@@ -33,7 +34,8 @@ Q_SIGNALS:
 private:
     deploy::Export m_export;
     QTimer m_pause;
-    std::shared_ptr<std::atomic<bool>> m_isWanted; ///< of the trial that runs; null = none does
+    /// shared with the running trial and cleared to cancel it; nullptr while idle
+    std::shared_ptr<std::atomic<bool>> m_isWanted;
 };
 
 } // namespace halab::app

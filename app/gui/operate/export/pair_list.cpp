@@ -45,7 +45,7 @@ public:
         const auto text = index.data(Qt::DisplayRole).toString();
         painter->setFont(Theme::font(0.92));
         painter->setPen(theme.readable(theme.colors().muted, ground));
-        const auto more = index.data(moreRole).toString(); // gives way to the word that counts
+        const auto more = index.data(moreRole).toString(); // elided before the main text is
         const int free = row.width() - besideRow - QFontMetrics(textFont).horizontalAdvance(text);
         const int moreWidth = std::min(painter->fontMetrics().horizontalAdvance(more), std::max(free, row.width() / 4));
         painter->drawText(row, Qt::AlignRight | Qt::AlignVCenter,

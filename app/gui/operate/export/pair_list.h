@@ -4,8 +4,8 @@
 
 namespace halab::app {
 
-/// A list whose rows have a word at the left, which counts, and a few at the right that say more. Without a scroll bar
-/// of its own: as high as its rows.
+/// A list whose rows have a main text on the left and a muted detail on the right. It has no scroll bar, and is as tall
+/// as its rows.
 class PairList : public QListWidget {
     Q_OBJECT
 
@@ -13,13 +13,14 @@ public:
     explicit PairList(const QString& accessibleName, QWidget* parent = nullptr);
 
     struct Row {
-        QString id; ///< empty: a heading, which cannot be chosen
+        QString id; ///< empty for a heading, which can't be selected
         QString text, more;
+        /// The indentation level.
         int depth = 0;
 
         bool operator==(const Row&) const = default;
     };
-    /// The chosen row stays if it is still there; else the first is chosen.
+    /// Replaces the rows. Preserves the selection if that row still exists, and otherwise selects the first.
     void show(const QList<Row>& rows);
     QString current() const;
     void setCurrent(const QString& id);
@@ -28,7 +29,7 @@ public:
     QSize minimumSizeHint() const override { return {60, sizeHint().height()}; }
 
 Q_SIGNALS:
-    void chosen(const QString& id); ///< by the user
+    void chosen(const QString& id);
 
 private:
     QList<Row> m_rows;

@@ -9,14 +9,14 @@ class QPushButton;
 
 namespace halab::app {
 
-/// The commands that prove an export, each beside what one will see.
+/// Lists the shell commands that verify an exported deployment, each next to its expected result.
 class ProofList : public QScrollArea {
     Q_OBJECT
 
 public:
     explicit ProofList(QWidget* parent = nullptr);
     void show(const std::vector<deploy::Proof>& proofs);
-    /// All commands, a line each.
+    /// Returns all commands, one per line.
     QString text() const { return m_text; }
 
 private:

@@ -20,7 +20,7 @@
 
 namespace halab::app {
 
-/// Beside the text, and scrolled with it.
+/// A margin next to the viewport that a callback paints. Used for the line numbers and the reasons.
 class TextMargin : public QWidget {
 public:
     TextMargin(ReasonedText* text, std::function<void(QPainter&, int)> paint)
@@ -42,9 +42,10 @@ private:
 
 namespace {
 
-/// Of a block that is a reason and no line of the file.
+/// Marks a text block as an inline reason rather than a line of the file.
 constexpr int isReason = QTextFormat::UserProperty;
 
+/// Highlights YAML, skipping the inline reasons.
 class FileHighlighter : public YamlHighlighter {
 public:
     using YamlHighlighter::YamlHighlighter;
@@ -61,7 +62,7 @@ protected:
 
 constexpr int markWidth = 3, besideNumber = 6, besideReasonedText = 12, connector = 10;
 constexpr int hangingBlanks = 2;
-/// Reasons stand beside the text from this width on, and are this wide.
+/// In multiples of the font size: the view width from which reasons get their own column, and that column's width.
 constexpr int columnFromLetters = 62, columnLetters = 25;
 constexpr qreal reasonScale = 0.95;
 
@@ -149,7 +150,7 @@ bool ReasonedText::hasColumn() const
     return m_isShowing && !m_marks.isEmpty() && width() >= columnFromLetters * Theme::letter();
 }
 
-/// The lines as blocks; without a column the reasons are blocks, too.
+/// Creates one text block per line. Without a reason column, each reason becomes an extra block.
 void ReasonedText::fill()
 {
     m_hadColumn = hasColumn();
@@ -179,7 +180,7 @@ void ReasonedText::fill()
     for (int line = 0; line < m_lines.size(); ++line) {
         const auto& text = m_lines[line];
         const auto begins = std::ranges::find_if_not(text, [](QChar c) { return c == u' '; }) - text.begin();
-        QTextBlockFormat format; // what goes on below begins a little further to the right
+        QTextBlockFormat format; // wrapped lines get a hanging indent
         format.setLeftMargin(qreal(blank) * (int(begins) + hangingBlanks));
         format.setTextIndent(-format.leftMargin());
         format.setLineHeight(3, QTextBlockFormat::LineDistanceHeight);
@@ -241,7 +242,7 @@ int ReasonedText::markAt(int line) const
     return -1;
 }
 
-/// In the viewport, over its whole width.
+/// Returns a full-width rectangle in viewport coordinates.
 QRect ReasonedText::placeOfLines(int first, int last) const
 {
     const auto place = [&](int line) {
@@ -293,7 +294,7 @@ void ReasonedText::paintNumbers(QPainter& painter, int width) const
     }
 }
 
-/// A reason that is higher than its lines pushes the next one down.
+/// A reason that is taller than its lines pushes the next reason down.
 void ReasonedText::paintReasons(QPainter& painter, int width) const
 {
     const auto& theme = Theme::instance();
@@ -334,7 +335,7 @@ void ReasonedText::goToMark(int by)
     if (m_marks.isEmpty())
         return;
     const int line = m_lineOfBlock.value(textCursor().blockNumber(), 0);
-    int wanted = by > 0 ? 0 : int(m_marks.size()) - 1; // round the end
+    int wanted = by > 0 ? 0 : int(m_marks.size()) - 1; // wrap around if there is no further one
     for (int i = 0; i < m_marks.size(); ++i) {
         const int one = by > 0 ? int(m_marks.size()) - 1 - i : i;
         if (by > 0 ? m_marks[one].first > line : m_marks[one].last < line)
@@ -362,7 +363,7 @@ void ReasonedText::mouseMoveEvent(QMouseEvent* event)
         light(markAt(m_lineOfBlock.value(cursorForPosition(event->pos()).blockNumber(), -1)));
 }
 
-/// Without the reasons that stand between the lines.
+/// Omits the inline reasons from copied text.
 QMimeData* ReasonedText::createMimeDataFromSelection() const
 {
     const auto chosen = textCursor();

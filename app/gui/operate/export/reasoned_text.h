@@ -1,7 +1,7 @@
 #pragma once
 
-// A file of an export to read: lines that the export has added or changed are marked, and the reason stands beside
-// them, or below them where there is no room.
+// A read-only view of an exported file that highlights added and changed lines. The reason for each change appears in a
+// column next to the lines, or below them in a narrow window.
 
 #include "deploy/line.h"
 
@@ -15,23 +15,26 @@ class ReasonedText : public QTextEdit {
 public:
     explicit ReasonedText(QWidget* parent = nullptr);
 
-    /// `isNew`: all lines are the export's own, and those are marked that have a reason.
+    /// Shows a file. If `isNew` is true, the export generated all of it, so only lines that have a reason are
+    /// highlighted.
     void show(const QString& path, const deploy::Lines& lines, bool isNew);
     void setReasonsShown(bool shown);
-    /// The file as it will be written.
+    /// Returns the file's contents as they will be saved.
     QString text() const { return m_text; }
-    /// To the next mark, or with −1 to the one before.
+    /// Moves to the next (+1) or previous (-1) annotation, wrapping around.
     void goToMark(int by);
 
-    /// Lines that belong together, with why they are there.
+    /// A range of highlighted lines that share one reason.
     struct Mark {
-        int first = 0, last = 0; ///< of the file, from 0
+        int first = 0, last = 0; ///< zero-based file lines, inclusive
         QString reason;
+        /// The reason is backed by a measurement.
         bool isMeasured = false;
+        /// The lines were changed rather than added.
         bool isChanged = false;
     };
     const QList<Mark>& marks() const { return m_marks; }
-    /// "lines 5 to 6, added. Without it …"
+    /// Describes an annotation for screen readers: "lines 5 to 6, added. Without it …"
     QString spoken(const Mark& mark) const;
 
 protected:
@@ -49,6 +52,7 @@ private:
     void placeMargins();
     bool hasColumn() const;
     int gutterWidth() const;
+    /// Returns the index of the annotation that covers `line`, or -1.
     int markAt(int line) const;
     QRect placeOfLines(int first, int last) const;
     void paintNumbers(QPainter& painter, int width) const;
@@ -58,11 +62,12 @@ private:
     QString m_path, m_text;
     QStringList m_lines;
     QList<Mark> m_marks;
-    QList<int> m_lineOfBlock; ///< −1: a reason below its lines
+    QList<int> m_lineOfBlock; ///< file line of each text block; -1 for an inline reason
     QList<int> m_blockOfLine;
-    bool m_isShowing = true; ///< reasons and marks
+    bool m_isShowing = true;
+    /// The value of hasReasonColumn() when the document was last built.
     bool m_hadColumn = false;
-    int m_lit = -1; ///< the mark that the pointer or the keyboard is at
+    int m_lit = -1; ///< the annotation under the mouse or text cursor, or -1
     QWidget* m_numbers = nullptr;
     QWidget* m_reasons = nullptr;
 };

@@ -189,7 +189,8 @@ void LinkDialog::take(const Result<links::MadeLink>& made)
     QAccessible::updateAccessibility(&told);
 }
 
-/// Empty unless browsers can open it.
+/// Returns the entered address without its fragment, or an empty string unless it is an HTTP(S) URL without
+/// credentials.
 QString LinkDialog::address() const
 {
     const auto typed = m_address->text().section(u'#', 0, 0).trimmed();

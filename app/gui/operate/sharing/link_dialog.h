@@ -1,6 +1,7 @@
 #pragma once
 
-// Copy a link: what it is to lead to, all that it contains, and where the page is.
+// The "Copy a link" dialog. The user chooses what the link opens, reviews everything it contains, and enters the
+// address of the web page that opens it.
 
 #include "gui/operate/sharing/link_work.h"
 #include "share/link_maker.h"
@@ -21,20 +22,22 @@ namespace halab::app {
 class ComboBox;
 class WrapLabel;
 
+/// The link targets that LinkDialog offers.
 struct LinkOffers {
-    std::vector<std::pair<QString, links::Link>> drafts; ///< with what each is called
+    std::vector<std::pair<QString, links::Link>> drafts; ///< each with its display name
     int chosen = 0;
-    QString lack = {}; ///< why something is not among them
+    QString lack = {}; ///< explains why a target is not offered; may be empty
 };
 
 class LinkDialog : public QDialog {
     Q_OBJECT
 
 public:
-    /// There is at least one draft.
+    /// `offers` must contain at least one draft.
     LinkDialog(LinkOffers offers, const QString& labsFolder, QWidget* window);
 
-    /// With the page's address, if there is one. Empty until it is made.
+    /// Returns the link, including the page address if there is one. Returns an empty string until the link has been
+    /// generated.
     QString text() const;
 
 private:
@@ -52,7 +55,7 @@ private:
     std::string m_labsFolder;
     LinkWork m_work;
     std::optional<links::MadeLink> m_made;
-    QStringList m_texts; ///< of m_parts
+    QStringList m_texts; ///< the text for each entry of m_contentSelector
 
     ComboBox* m_kinds = nullptr;
     ComboBox* m_parts = nullptr;

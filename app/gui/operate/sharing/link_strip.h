@@ -4,7 +4,8 @@
 
 namespace halab::app {
 
-/// Above the pages: how far a link has been opened, and then that what is shown came from one.
+/// The bar at the top of the window that shows the progress of opening a link, and then notes that the content came
+/// from a link.
 class LinkStrip : public Strip {
     Q_OBJECT
 
@@ -12,7 +13,8 @@ public:
     explicit LinkStrip(QWidget* parent);
 
     void showProgress(int percent);
-    /// `details` can be dismissed; `isWarning`: they say that something is not as the link's maker had it.
+    /// Shows the "Opened from a link" note, with `details` that the user can dismiss. `isWarning` means that the run
+    /// differs from what the link's author saw.
     void showOpened(const QString& details, bool isWarning);
 
 Q_SIGNALS:

@@ -1,6 +1,6 @@
 #pragma once
 
-// Runs a links::LinkPlayer or a links::LinkMaker beside the window, or between its frames where there is one thread.
+// Runs the job of playing or generating a link on a worker thread, or in time slices if there are no threads.
 
 #include "gui/kit/platform/aside.h"
 #include "gui/kit/platform/engine_thread.h"
@@ -21,7 +21,8 @@ public:
     LinkWork(const LinkWork&) = delete;
     LinkWork& operator=(const LinkWork&) = delete;
 
-    /// Of the job before, nothing more is heard. Both callbacks come on the window's thread, while this object lives.
+    /// Cancels the previous job and starts `job`. Both callbacks run on the GUI thread, and never after this object is
+    /// destroyed.
     template <class Job, class Done>
     void begin(Job job, const std::function<void(int percent)>& progress, const Done& done)
     {
@@ -53,6 +54,7 @@ public:
     }
 
 private:
+    /// Shared with the running job, and cleared to cancel it.
     std::shared_ptr<std::atomic<bool>> m_isWanted;
 };
 

@@ -19,6 +19,7 @@ namespace halab::app {
 
 namespace {
 
+/// The translation context for this file.
 struct PasteText {
     Q_DECLARE_TR_FUNCTIONS(PasteText)
 };

@@ -8,7 +8,8 @@ class QWidget;
 
 namespace halab::app {
 
-/// Asks for a link, as text or as a file. `chosen` gets a text in which there is a link that can be read.
+/// Shows a dialog for pasting a link or choosing a link file. `onLink` is only called with text that contains a valid
+/// link.
 void askForLink(QWidget* window, const std::function<void(const QString& text)>& chosen);
 
 } // namespace halab::app

@@ -19,7 +19,7 @@ namespace halab::app {
 
 namespace {
 
-/// Without passwords: those of the last cluster that was opened.
+/// Returns the settings key for the most recently watched addresses, which are stored without passwords.
 QString settingsKey() { return QStringLiteral("running/addresses"); }
 
 } // namespace

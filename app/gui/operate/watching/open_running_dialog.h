@@ -12,7 +12,7 @@ namespace halab::app {
 
 class WrapLabel;
 
-/// Which running servers are to be watched, and how they want to be asked.
+/// Asks for the addresses of the running servers to watch, and for the HTTP client configuration to use.
 class OpenRunningDialog : public QDialog {
     Q_OBJECT
 
@@ -20,13 +20,14 @@ public:
     explicit OpenRunningDialog(QWidget* parent = nullptr);
 
     const running::WatchOptions& options() const { return m_options; }
-    void accept() override; ///< only with addresses that can be asked
+    void accept() override; ///< stays open and shows an error if the input is invalid
 
 private:
     Status read();
 
     QPlainTextEdit* m_addresses;
-    QLineEdit* m_client; ///< the file of --http.config.file
+    QLineEdit* m_client; ///< as for --http.config.file
+    /// Whether to also watch the servers that the entered ones refer to.
     QCheckBox* m_follow;
     WrapLabel* m_fault;
     running::WatchOptions m_options;

@@ -74,7 +74,7 @@ void WatchLink::copy(bool isForDrill)
     QMetaObject::invokeMethod(m_worker, [worker = m_worker, isForDrill] { worker->copy(isForDrill); });
 }
 
-/// A query comes as a form: the same can stand in the address.
+/// Converts a POSTed PromQL query to a GET request by moving its form body into the URL.
 quint64 WatchLink::request(const Request& asked, QObject* context, std::function<void(const Answer&)> done)
 {
     const bool isQuery = asked.method == "POST" && asked.target.startsWith("/api/v1/query");

@@ -1,8 +1,8 @@
 #pragma once
 
-// The window's end of a running cluster that is watched. It is asked on a thread of its own; what comes out are the
-// same immutable values as of a lab. Views can ask its servers what they like, by GET requests; anything else is
-// refused here.
+// The GUI's read-only connection to a running cluster. A worker thread polls the servers and produces the same
+// immutable snapshots and events as a lab does. Views may send GET requests and PromQL queries; all other requests are
+// rejected.
 
 #include "analysis/causes/subject.h"
 #include "gui/session/lab_access.h"
@@ -24,12 +24,13 @@ public:
     explicit WatchLink(QObject* parent = nullptr);
     ~WatchLink() override;
 
-    /// Another one that is watched ends. Answered by snapshotChanged, when all servers have answered or failed to.
+    /// Starts watching, and closes any previous cluster. Emits snapshotChanged() once every server has responded or
+    /// failed.
     void open(const running::WatchOptions& options);
     void close();
-    /// One more log, from its beginning.
+    /// Starts reading another log file from its beginning.
     void addLog(const running::LogFile& log);
-    /// Copies the cluster into a lab, and only reads for it. Answered by copied, copiedForDrill or copyFailed.
+    /// Copies the cluster into a lab, using only read requests. Emits copied(), copiedForDrill() or copyFailed().
     void copy(bool isForDrill = false);
 
     using LabAccess::request;
@@ -37,7 +38,7 @@ public:
     lab::SnapshotPtr snapshot() const override { return m_snapshot; }
 
 Q_SIGNALS:
-    void eventsMade(const halab::lab::EventBatch& events); ///< before the snapshot that shows what came of them
+    void eventsMade(const halab::lab::EventBatch& events); ///< precedes the snapshot that reflects the events
     void logFailed(const QString& why);
     void copied(const QString& folder);
     void copiedForDrill(const halab::deploy::Subject& subject);
@@ -47,7 +48,7 @@ private:
     QThread m_thread;
     WatchWorker* m_worker; ///< lives on m_thread
     lab::SnapshotPtr m_snapshot;
-    quint64 m_generation = 0; ///< what comes from a cluster that was left is dropped
+    quint64 m_generation = 0; ///< incremented by open() and close(), so that stale results can be dropped
     quint64 m_requests = 0;
 };
 

@@ -1,6 +1,7 @@
 #pragma once
 
-// A running cluster in the window: the panes of a lab, fed by what its servers say. Nothing can be done to it.
+// The page for watching a running cluster. It shows the same panes as a lab, but read-only and with data from the real
+// servers.
 
 #include "gui/operate/watching/watch_link.h"
 #include "running/watch.h"
@@ -24,10 +25,10 @@ public:
     ~WatchPage() override;
 
     void open(const running::WatchOptions& options);
-    void leave(); ///< nobody is asked any more
+    void leave(); ///< stops polling the servers
     void addLog(const QString& path);
     void chooseLog();
-    void askForDrill(); ///< answered by drillWanted, once the servers are copied
+    void askForDrill(); ///< emits drillRequested() once the servers have been copied
     RunPanes* panes() const { return m_panes; }
     WatchLink& link() { return m_link; }
     WatchSummary* summary() const { return m_summary; }
@@ -35,9 +36,9 @@ public:
 Q_SIGNALS:
     void backWanted();
     void themeWanted();
-    void storyWanted(const QStringList& logs); ///< of these
+    void storyWanted(const QStringList& logs); ///< explain the notifications in these log files
     void drillWanted(const QString& title, const halab::deploy::Subject& subject);
-    void twinMade(const QString& folder); ///< a lab in which a failure can be rehearsed
+    void twinMade(const QString& folder); ///< `folder` is a lab for rehearsing failures
 
 private:
     void fillHead();
@@ -52,7 +53,7 @@ private:
     RunPanes* m_panes;
     QLabel* m_badge = nullptr;
     QStringList m_logs;
-    bool m_isShown = false; ///< there was a first snapshot
+    bool m_isShown = false;
 };
 
 } // namespace halab::app

@@ -1,6 +1,7 @@
 #pragma once
 
-// Beside the picture of a running cluster: that nothing can be changed, how each server is, and which logs are read.
+// The left pane of WatchPage. It shows each server's state and the log files being read, with buttons to copy or drill
+// the cluster.
 
 #include "exercise/snapshot.h"
 
@@ -20,19 +21,19 @@ class WatchSummary : public QFrame {
 public:
     explicit WatchSummary(QWidget* parent = nullptr);
 
-    void begin(); ///< nothing is known yet
+    void begin(); ///< shows the state before the first response
     void show(const lab::Snapshot& snapshot);
     void setLogs(const QStringList& logs);
-    void complain(const QString& why); ///< about a log
-    /// The servers are being copied, or `why` that has failed.
+    void complain(const QString& why);
+    /// Shows whether the servers are being copied. `error` is why the last copy failed, or empty.
     void setCopying(bool isCopying, const QString& why = {});
-    QString text() const; ///< about the servers
+    QString text() const; ///< the server list, one line per server
     QPushButton* drillButton() const { return m_drill; }
 
 Q_SIGNALS:
-    void logWanted(); ///< one more is to be read
-    void storyWanted(); ///< why notifications came
-    void copyWanted(); ///< into a cluster where a failure can be rehearsed
+    void logWanted();
+    void storyWanted(); ///< "Explain notifications…" was clicked
+    void copyWanted(); ///< "Rehearse on a copy" was clicked
     void drillWanted();
 
 private:
@@ -46,7 +47,7 @@ private:
     WrapLabel* m_copyFault = nullptr;
     QPushButton* m_copy = nullptr;
     QPushButton* m_drill = nullptr;
-    bool m_isCopying = false, m_hasAnswers = false; ///< of at least one server
+    bool m_isCopying = false, m_hasAnswers = false;
 };
 
 } // namespace halab::app

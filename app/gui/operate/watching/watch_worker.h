@@ -1,6 +1,7 @@
 #pragma once
 
-// The other thread's side of WatchLink.
+// Polls the watched servers on WatchLink's worker thread. Every signal carries the `generation` passed to open(), so
+// that WatchLink can drop stale results.
 
 #include "analysis/causes/subject.h"
 #include "gui/session/lab_access.h"
@@ -27,9 +28,10 @@ public:
     void open(running::WatchOptions options, quint64 generation);
     void close();
     void addLog(const running::LogFile& log);
-    /// Asks the servers for all that a twin needs, and writes it (common/rehearse.h) or gives it to a drill.
+    /// Fetches everything needed for a copy of the cluster, then writes it as a lab (common/rehearse.h) or passes it to
+    /// a drill.
     void copy(bool isForDrill);
-    /// A GET request. What was asked for with the last look is not asked again.
+    /// Sends a GET request to `node`, or reuses the response if the last poll already fetched `target`.
     void get(const std::string& node, const std::string& target, const std::function<void(LabAccess::Answer)>& done);
 
 Q_SIGNALS:
@@ -42,7 +44,7 @@ Q_SIGNALS:
 
 private:
     void looked();
-    void tick(); ///< the clock goes on between two looks
+    void tick(); ///< advances the clock between polls
     void writeCopy(const running::Observation& seen, bool isForDrill);
 
     std::unique_ptr<MachineHost> m_machine;
