@@ -55,7 +55,7 @@ QString featuresOf(const Draft& draft)
     return out.join(u',');
 }
 
-/// Null where there is none.
+/// Returns nullptr if no step is running.
 const lab::StepView* stepBeingEdited(const lab::GuideView& guide)
 {
     const auto step = std::size_t(std::max(guide.currentStep, 0));
@@ -129,7 +129,7 @@ void ConfigurationPage::show(const Inspected& what)
         m_asked.clear();
         m_linted.clear();
     }
-    // The others, too, where the linter is asked: what is wrong with a cluster is seen in all of them.
+    // While linting is on, also request the other nodes' settings: cluster problems span several nodes.
     for (const auto& [other, kind] : m_nodes.asKeyValueRange()) {
         const bool hasFiles = !lookOf(kind).settings;
         if (other != name && (!hasFiles || m_isQuiet))
@@ -138,7 +138,7 @@ void ConfigurationPage::show(const Inspected& what)
             if (sent != m_sent)
                 return;
             if (other.toStdString() != m_node.name) {
-                m_kept[other].draft.take(settings); // the next refresh looks at it
+                m_kept[other].draft.take(settings); // Linted at the next refresh.
                 return;
             }
             take(settings);
@@ -181,7 +181,7 @@ void ConfigurationPage::lintSoon()
         written << now;
     }
     if (m_isLinting || written == m_asked || m_judgeSoon.isActive())
-        return; // it looks again when it is back, or when nobody types
+        return; // Called again when the lint run finishes or typing pauses.
     m_isLinting = true;
     m_asked = written;
     workAside([page = QPointer<ConfigurationPage>(this), folder = m_controller.options().labFolder, written,
@@ -207,18 +207,18 @@ QList<Finding> ConfigurationPage::allFindings(Kept& kept, const Draft::File& fil
 {
     const auto& own = judge(kept, file);
     auto findings = own;
-    if (m_isQuiet) { // what the lab has written is there to be found; a slip of the student's own is told
+    if (m_isQuiet) { // Warn only about lines that the student changed; the lab's mistakes are theirs to find.
         const auto changed = differenceOf(file.written, file.given).changed;
         findings.removeIf([&](const Finding& one) { return !one.isError && !changed.contains(one.line); });
     }
     if (std::ranges::any_of(own, &Finding::isError))
-        return findings; // first the file has to be one that loads
+        return findings; // Lint findings wait until the file loads.
     for (const auto& one : m_linted.value({QString::fromStdString(m_node.name), file.path}))
-        if (std::ranges::find(own, one.line, &Finding::line) == own.end()) { // it would say the same once more
+        if (std::ranges::find(own, one.line, &Finding::line) == own.end()) { // Avoid a duplicate message on this line.
             findings << one;
             if (m_isExercise) {
-                findings.back().repair.reset(); // a click would learn nothing
-                findings.back().isError = false; // red is for what keeps the file from loading
+                findings.back().repair.reset(); // A one-click fix would teach nothing.
+                findings.back().isError = false; // Red is reserved for errors that prevent loading.
             }
             if (!m_hasAdvice)
                 findings.back().help.clear();
@@ -248,11 +248,11 @@ void ConfigurationPage::take(const lab::NodeSettings& settings)
     goToStep();
 }
 
-/// In another node first the file of the same name: one compares them.
+/// Returns the tab to select. After switching nodes, prefers the file with the same name, to make comparing easy.
 QString ConfigurationPage::fileToShow(const Kept& kept) const
 {
     const auto& files = kept.draft.files();
-    if (files.empty() || m_lookedAt == flagsTab) // the same flag is often changed on both of a pair
+    if (files.empty() || m_lookedAt == flagsTab) // The same flag is often changed on both replicas.
         return flagsTab;
     const auto isAlike = [&](const Draft::File& file) { return nameOfFile(file.path) == m_lookedAt; };
     const auto isFirst = [&](const Draft::File& file) { return isMain(kept.draft, file.path); };
@@ -277,7 +277,7 @@ void ConfigurationPage::goToWanted()
         return;
     const auto place = *std::exchange(m_wanted, std::nullopt);
     if (const auto snapshot = m_controller.snapshot())
-        m_kept[name].step = snapshot->guide.currentStep; // the step's own place would lead away from here
+        m_kept[name].step = snapshot->guide.currentStep; // Keep goToStepSetting() from navigating away.
     if (place.file.isEmpty())
         return m_files->setCurrent(flagsTab);
     if (!m_kept[name].draft.file(place.file))
@@ -312,7 +312,7 @@ void ConfigurationPage::showFile()
     const bool hasFiles = !lookOf(m_node.kind).settings, isOfFlags = m_files->current() == flagsTab || !hasFiles;
     m_editor->setVisible(!isOfFlags);
     m_flags->setVisible(isOfFlags);
-    if (isOfFlags) { // the editor keeps its file, with the cursor and what can be undone
+    if (isOfFlags) { // The hidden editor retains its file, cursor and undo history.
         if (hasFiles)
             m_lookedAt = flagsTab;
         return;
@@ -344,7 +344,6 @@ void ConfigurationPage::showFile()
     }
 }
 
-/// From the lab's version: in words for what is shown, and as a mark on each tab.
 void ConfigurationPage::showDifference(const Draft& draft)
 {
     const auto* file = draft.file(m_files->current());
@@ -407,7 +406,7 @@ ConfigurationPage::Said ConfigurationPage::stateOf(Kept& kept) const
         : tr(" The node still uses the version loaded at %1.").arg(labTime(kept.readAt, m_startedAt));
     const auto fault = firstFault(kept);
     const bool isUnsent = kept.draft.hasUnsentFiles();
-    // The node's own answer may be long. It stands at its line already.
+    // The node's own error message may be long, and is already shown at its line.
     const auto refusal = fault.isEmpty() ? withPlainSentence(kept.refusal) : tr("error in %1.").arg(fault);
     if (m_node.state == lab::NodeState::Paused)
         return {tr("%1 is paused. Resume it to load your changes.").arg(name)};
@@ -436,7 +435,8 @@ ConfigurationPage::Said ConfigurationPage::stateOf(Kept& kept) const
 
 QString ConfigurationPage::state() const { return m_state->text().remove(QChar(0x200b)); }
 
-/// Qt gives the focus of a disabled button to the next control, and after the last one that is the way out of the lab.
+/// Redirects the focus before disabling a focused button. Qt would move it to the next control, which after the last
+/// button is the one that leaves the lab.
 void ConfigurationPage::enable(QPushButton* button, bool on)
 {
     if (!on && window()->focusWidget() == button)
@@ -459,8 +459,8 @@ void ConfigurationPage::showState()
     enable(m_undo, kept.draft.canUndo());
     enable(m_given, !kept.draft.isAsGiven());
     showDifference(kept.draft);
-    m_difference->setVisible(!said.isError); // an error needs the width
-    arrange(); // the buttons may have other texts
+    m_difference->setVisible(!said.isError); // An error message needs the full width.
+    arrange(); // The button labels may have changed.
 }
 
 void ConfigurationPage::add(const lab::EventBatch& events)
@@ -494,7 +494,7 @@ void ConfigurationPage::add(const lab::EventBatch& events)
         showState();
 }
 
-/// The lab has written the solution itself. What the student had written for the step would undo it at the next start.
+/// Called after the lab has applied a step's solution, which the student's drafts would overwrite at the next start.
 void ConfigurationPage::dropDrafts()
 {
     for (auto& kept : m_kept)

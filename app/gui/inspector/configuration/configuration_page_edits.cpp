@@ -1,4 +1,4 @@
-// What the student has written for the nodes goes into another run of the same lab.
+// Saves the student's configuration edits and restores them in another run of the same lab.
 
 #include "gui/inspector/configuration/configuration_page.h"
 #include "gui/inspector/configuration/flag_list.h"
@@ -13,6 +13,7 @@ namespace halab::app {
 
 namespace kept_edits {
 
+/// CBOR keys of a node's saved edits.
 constexpr QLatin1String sent{"sent"}, typed{"typed"}, flags{"flags"}, isLoaded{"isLoaded"};
 
 QCborArray listOf(const QList<FlagText>& all)
@@ -77,14 +78,14 @@ void ConfigurationPage::bringBack(const QCborMap& edits, const std::function<voi
         const auto take = [=, this, isLast = &node == &snapshot->nodes.back()](const lab::NodeSettings& settings) {
             if (edits.contains(name))
                 bringBackTo(node, settings, edits.value(name).toMap(), *brought);
-            if (isLast) // answers come in the order of their questions
+            if (isLast) // Responses arrive in request order.
                 done(*brought);
         };
         m_controller.settings(name, this, take);
     }
 }
 
-/// No node is restarted for its flags: exercises judge when and in which order the student does that.
+/// Never restarts the node to apply flags: exercises check when and in which order the student does that.
 void ConfigurationPage::bringBackTo(
     const lab::NodeView& node, const lab::NodeSettings& settings, const QCborMap& edits, BroughtBack& brought)
 {

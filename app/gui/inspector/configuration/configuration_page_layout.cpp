@@ -1,4 +1,4 @@
-// What stands where on the page about a node's configuration.
+// Creates, connects and lays out the widgets of ConfigurationPage.
 
 #include "gui/inspector/configuration/configuration_page.h"
 #include "gui/inspector/configuration/file_editor.h"
@@ -20,9 +20,9 @@ namespace halab::app {
 
 namespace {
 
-/// After the last key: who types on is not told of what he has not finished.
+/// Validation waits this long after the last keystroke, so that unfinished input is not flagged.
 constexpr int judgeAfterMs = 300;
-/// The editor gives way down to so many lines, to keep the buttons below it in sight. A lower page is scrolled.
+/// The editor shrinks to this many lines to keep the buttons below it visible. A shorter page scrolls.
 constexpr int linesMin = 3;
 constexpr int besidePage = 16, betweenButtons = 6;
 
@@ -129,7 +129,7 @@ void ConfigurationPage::makeHead(QVBoxLayout* column)
     column->addWidget(makeHairline(this));
 }
 
-/// What is said stands above the buttons, so that they stay where they are while it grows.
+/// The status is above the buttons, so that they don't move when it grows.
 void ConfigurationPage::makeFoot(QVBoxLayout* column)
 {
     auto* foot = new QVBoxLayout;
@@ -172,13 +172,13 @@ void ConfigurationPage::makeFoot(QVBoxLayout* column)
     column->addLayout(foot);
 }
 
-/// The four buttons stand in one row if they fit, else in two.
+/// Puts the four buttons in one row if they fit, otherwise in two.
 void ConfigurationPage::arrange()
 {
     int needed = 2 * besidePage - betweenButtons;
     for (const auto* button : {m_undo, m_given, m_restart, m_reload})
         needed += button->isHidden() ? 0 : button->sizeHint().width() + betweenButtons;
-    // Its own width is no measure: a scroll area makes it as wide as the row needs.
+    // Use the parent's width: the scroll area stretches this page to whatever the row needs.
     const int room = parentWidget() ? parentWidget()->width() : width();
     m_buttons->setDirection(needed <= room ? QBoxLayout::LeftToRight : QBoxLayout::TopToBottom);
     m_editor->setMinimumHeight(linesMin * (QFontMetrics(Theme::mono()).height() + NotedLayout::gap));

@@ -1,4 +1,4 @@
-// What is written on the page goes to the nodes, and they read it.
+// The part of ConfigurationPage that sends edits to the nodes and reloads or restarts them.
 
 #include "gui/inspector/configuration/configuration_page.h"
 #include "gui/inspector/configuration/file_editor.h"
@@ -23,7 +23,7 @@ std::vector<lab::LabCommand> ConfigurationPage::unsent() const
 {
     std::vector<lab::LabCommand> commands;
     if (const auto snapshot = m_controller.snapshot())
-        for (const auto& node : snapshot->nodes) // one that was taken out has none any more
+        for (const auto& node : snapshot->nodes) // Skips the drafts of removed nodes.
             for (auto& command : m_kept.value(QString::fromStdString(node.name)).draft.unsent(node.name, true))
                 commands.push_back(std::move(command));
     return commands;
@@ -71,7 +71,7 @@ void ConfigurationPage::performWithEdits(const lab::LabCommand& command)
 void ConfigurationPage::sendAndPerform(const lab::LabCommand& command)
 {
     auto& kept = m_kept[QString::fromStdString(command.node)];
-    // Also with a reload, which does not read them: the guide then says that they wait for a restart.
+    // Send flags even with a reload, which ignores them, so that the guide can say that they need a restart.
     const bool withFlags = wrongFlagsOf(command.node, m_nodes.value(QString::fromStdString(command.node))).isEmpty();
     auto commands = kept.draft.send(command.node, withFlags);
     commands.push_back(command);
@@ -104,7 +104,7 @@ void ConfigurationPage::restart()
     const auto& draft = m_kept[QString::fromStdString(m_node.name)].draft;
     if (!draft.flagsRefusal(m_node.kind).isEmpty()) {
         m_editor->showAllFindings();
-        return showState(); // which says why
+        return showState(); // The footer shows the error.
     }
     sendAndPerform({.fault = isUp() ? "restart" : "start", .node = m_node.name, .other = {}});
 }

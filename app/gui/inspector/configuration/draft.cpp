@@ -18,12 +18,13 @@ lab::FlagValues valuesOf(const QList<FlagText>& flags)
     return values;
 }
 
-/// A file's text as an editor has it: lines end as here. What cannot be seen is spelled out.
+/// Converts CRLF to LF and escapes invisible characters.
 QString editable(const std::string& text)
 {
     return shownText(QString::fromStdString(text).replace(QStringLiteral("\r\n"), QStringLiteral("\n")));
 }
 
+/// Returns true if toEditorText() changes nothing but line endings.
 bool isWhole(const std::string& text)
 {
     return editable(text).toStdString() ==
@@ -130,7 +131,7 @@ std::vector<lab::LabCommand> Draft::unsent(const std::string& node, bool withFla
     if (withFlags && hasUnsentFlags()) {
         auto values = valuesOf(m_flags);
         for (const auto& flag : m_mountedFlags)
-            values.try_emplace(flag.name.toStdString()); // none any more
+            values.try_emplace(flag.name.toStdString()); // A flag without values is removed.
         commands.push_back({.fault = "args.set", .node = node, .other = {}, .flags = values});
     }
     return commands;

@@ -1,7 +1,7 @@
 #pragma once
 
-// What is written for one node, beside what the node has and what the lab gave it. Pure: settings and words go in,
-// commands come out.
+// Tracks three versions of a node's files and flags: as edited, as currently on the node, and as in the lab. Has no
+// side effects: it takes settings and edits, and returns commands.
 
 #include "cluster/nodes/faults.h"
 #include "lab/session.h"
@@ -17,7 +17,7 @@ namespace halab::app {
 /// One flag with one of its values: "cluster.peer", "alertmanager-2:9094".
 struct FlagText {
     QString name, value;
-    QString refusal = {}; ///< why this cannot be used as a flag; then name and value are as they were typed
+    QString refusal = {}; ///< Why the input is not a valid flag. If set, `name` and `value` hold the raw input.
     bool operator==(const FlagText&) const = default;
 };
 
@@ -28,13 +28,13 @@ class Draft {
 public:
     struct File {
         QString path;
-        QString written; ///< by the student
-        QString mounted; ///< what the node finds at its next reload or start
-        QString given; ///< the lab's
-        bool isWhole = true; ///< it can be shown as it is, and so be changed
+        QString written; ///< The text in the student's editor.
+        QString mounted; ///< The text that the node reads at its next reload or start.
+        QString given; ///< The text that the lab provides.
+        bool isWhole = true; ///< False if sanitizing for display alters the text, which makes the file read-only.
     };
 
-    /// What the node has now. What is written stays, unless nobody had written there.
+    /// Updates the draft from the node's current settings, preserving unsent edits.
     void take(const lab::NodeSettings& settings);
 
     const QList<File>& files() const { return m_files; }
@@ -47,20 +47,22 @@ public:
 
     bool hasUnsentFiles() const;
     bool hasUnsentFlags() const;
-    /// Why a node of this kind would not start with the flags that are written; empty if it would.
+    /// Returns why a node of this kind would not start with the edited flags, or an empty string.
     QString flagsRefusal(lab::NodeKind kind) const;
+    /// Returns true if both the draft and the node have the lab's files and flags.
     bool isAsGiven() const;
 
-    /// What would bring all that is written to the node, which does not have it yet.
+    /// Returns the commands that would transfer the unsent edits to `node`.
     std::vector<lab::LabCommand> unsent(const std::string& node, bool withFlags) const;
-    /// The same, on its way to the node, before it reads it. The state before can be had back.
+    /// Returns unsentCommands() for the caller to perform, marks the edits as sent, and saves the previous state for
+    /// undo().
     std::vector<lab::LabCommand> send(const std::string& node, bool withFlags);
     bool canUndo() const { return !m_before.isEmpty(); }
-    /// Writes what the node had before the last change that was sent.
+    /// Sets the draft to what the node had before the last committed change.
     void undo();
-    /// Writes the lab's files and flags.
+    /// Sets the draft to the lab's files and flags.
     void restore();
-    /// The node stays as it is: what is written and not sent goes, and so do the states before.
+    /// Discards the unsent edits and the undo history. Does not change the node.
     void drop();
 
 private:
@@ -71,9 +73,10 @@ private:
     static constexpr int statesMax = 50;
 
     QList<File> m_files;
+    /// The flags as edited, as last sent to the node, and as in the lab.
     QList<FlagText> m_flags, m_mountedFlags, m_givenFlags;
     QList<State> m_before;
-    bool m_isUndoing = false; ///< what is sent next takes a change back, and is none
+    bool m_isUndoing = false; ///< The next commit() is an undo and adds no undo state.
 };
 
 } // namespace halab::app

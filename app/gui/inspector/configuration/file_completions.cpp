@@ -15,6 +15,7 @@ namespace halab::app {
 
 namespace {
 
+/// Provides tr() with the translation context of this file.
 struct CompletionText {
     Q_DECLARE_TR_FUNCTIONS(FileCompletions)
 };
@@ -27,7 +28,7 @@ QList<Completion> wordsOf(Completion::Kind kind, const QStringList& words, const
     return out;
 }
 
-/// Who is named under `receivers`.
+/// Returns the names defined after the `receivers:` line.
 QStringList receiversIn(const QStringList& lines)
 {
     static const QRegularExpression name(QStringLiteral("^\\s*- name:\\s*['\"]?([^'\"#]+)"));
@@ -38,7 +39,7 @@ QStringList receiversIn(const QStringList& lines)
     return names;
 }
 
-/// Where the lab's nodes listen, as a target or as a URL.
+/// Returns the addresses of the lab's nodes, as HOST:PORT or as URLs.
 QList<Completion> addresses(const QMap<QString, lab::NodeKind>& nodes, bool asUrl)
 {
     QList<Completion> out;
@@ -79,7 +80,7 @@ QList<Completion> valuesFor(const KnownKey& key, const FileToJudge& file, const 
     }
 }
 
-/// PromQL at a place of a rule file; nothing elsewhere.
+/// Returns PromQL completions, or std::nullopt if the position is not in a rule expression.
 std::optional<FileCompletions> expressionCompletions(
     const FileToJudge& file, const QStringList& lines, int line, int column, const SeriesSource& series)
 {

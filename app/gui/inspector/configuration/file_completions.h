@@ -1,6 +1,6 @@
 #pragma once
 
-// What may be written at a place of a configuration file: keys, then values, also the addresses of the lab's nodes.
+// Completion and key help for configuration files: keys, values, addresses of the lab's nodes, and PromQL in rules.
 
 #include "gui/inspector/configuration/findings.h"
 #include "gui/inspector/expression/completions.h"
@@ -10,30 +10,33 @@
 
 namespace halab::app {
 
+/// The completions available at a cursor position.
 struct FileCompletions {
     int line = 0;
-    int start = 0; ///< the column from which the chosen one stands
+    int start = 0; ///< The column from which the chosen completion replaces the text.
+    /// The text already typed between `start` and the cursor.
     QString typed;
-    QList<Completion> offers; ///< the text of one is what is written
+    QList<Completion> offers; ///< A candidate's `text` is what gets inserted.
 
-    /// Of PromQL in a rule: what is chosen brings its brackets along (editFor).
+    /// The PromQL expression around the cursor in a rule. Needed to insert a completion together with its brackets.
     struct Expression {
         QString text;
-        qsizetype position = 0; ///< in the file
-        QChar quote; ///< that stands around it
+        qsizetype position = 0; ///< The offset of the expression in the file.
+        QChar quote; ///< The YAML quote around the expression, if any.
         CompletionContext context;
-        bool isWordDue = false; ///< something must come here: it is offered before a letter is typed
+        bool isWordDue = false; ///< The syntax requires a token here, so completions open before anything is typed.
     };
     std::optional<Expression> expression = {};
 };
 
-/// What the node's series are called, for PromQL.
+/// Returns the names in the node's series, for PromQL completion.
 using SeriesSource = std::function<KnownNames(const CompletionContext&)>;
 
+/// Returns the completions at a 0-based line and column, best match first.
 FileCompletions fileCompletions(const FileToJudge& file, int line, int column, const SeriesSource& series = {});
 
-/// What the key at a place, or of the value there, is for: its name, what kind of value it takes, its meaning and what
-/// holds without it. Empty where none is known.
+/// Returns help for the key at a position, or for the key of the value there: name, value type, meaning and default.
+/// Empty if the key is unknown.
 QString meaningOfKey(const FileToJudge& file, int line, int column);
 
 } // namespace halab::app

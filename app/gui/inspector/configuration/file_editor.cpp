@@ -15,7 +15,7 @@
 
 namespace halab::app {
 
-/// Line numbers, and the bar at lines that the lab's file does not have.
+/// The margin of a FileEditor: line numbers, change bars and fold markers.
 class LineGutter : public QWidget {
 public:
     explicit LineGutter(FileEditor* editor)
@@ -43,8 +43,8 @@ private:
 namespace {
 
 constexpr int barWidth = 3, behindBar = 8, besideNote = 8, aboveNote = 2;
-constexpr int foldWide = 15; ///< behind the bar, at the text
-/// So many old lines are shown at one place.
+constexpr int foldWide = 15; ///< Between the change bar and the text.
+/// At most this many removed lines are shown for one hunk.
 constexpr int removedMax = 8;
 
 } // namespace
@@ -120,7 +120,7 @@ void FileEditor::textEdited()
 {
     const auto now = text();
     if (now == m_known)
-        return; // other colours are a change of the document too
+        return; // Syntax highlighting also signals a text change.
     m_known = now;
     if (std::exchange(m_pointedLine, -1) >= 0)
         viewport()->update();
@@ -146,7 +146,7 @@ void FileEditor::showAllFindings()
     arrangeNotes();
 }
 
-/// Who writes a line is not told of what he has not finished.
+/// Findings on the line being edited are hidden, since it may be unfinished.
 bool FileEditor::isShown(const Finding& finding) const { return finding.line != m_writtenLine; }
 
 void FileEditor::showDifference(const LineDifference& difference)
@@ -185,13 +185,13 @@ void FileEditor::arrangeNotes()
     placeNotes();
     viewport()->update();
     m_gutter->update();
-    if (isOffering()) // the line that is written may stand lower now
+    if (isOffering()) // The edited line may have moved, so reposition the popup.
         FileEditor::offer();
 }
 
 void FileEditor::placeNotes()
 {
-    QHash<int, int> taken; // by line: several notes stand one below the other
+    QHash<int, int> taken; // By line, to stack several notes.
     for (int i = 0; i < m_notes.size(); ++i) {
         const auto block = document()->findBlockByNumber(m_findings[i].line);
         const bool isInSight =
@@ -241,12 +241,12 @@ void FileEditor::repair(const Repair& repair)
     cursor.setPosition(end, QTextCursor::KeepAnchor);
     const auto selected = [&cursor] { return cursor.selectedText().replace(QChar::ParagraphSeparator, u'\n'); };
     if (selected() != repair.before)
-        return; // somebody has written there since
+        return; // The text was edited after linting.
     cursor.setPosition(at);
     cursor.setPosition(
         std::min(at + int(repair.after.size()), document()->characterCount() - 1), QTextCursor::KeepAnchor);
     if (repair.after.startsWith(repair.before) && selected() == repair.after)
-        return; // a second click, before the linter has looked again
+        return; // Already applied: a second click before the next lint run.
     cursor.setPosition(at);
     cursor.setPosition(end, QTextCursor::KeepAnchor);
     cursor.insertText(repair.after);
@@ -381,7 +381,7 @@ void FileEditor::toggleFold(int line)
         return;
     const int cursorLine = textCursor().blockNumber();
     if (!isFolded(head) && cursorLine > head.blockNumber() && cursorLine <= foldEnd(head)) {
-        QTextCursor cursor(head); // it may not be where nobody sees it
+        QTextCursor cursor(head); // Move the cursor out of the lines about to be hidden.
         cursor.movePosition(QTextCursor::EndOfBlock);
         setTextCursor(cursor);
     }
@@ -410,7 +410,7 @@ bool FileEditor::hidesError(const QTextBlock& head) const
         [&](const Finding& one) { return one.isError && one.line > head.blockNumber() && one.line <= last; });
 }
 
-/// It points down at what it has below it, or to the side.
+/// Paints a triangle that points down if the block is unfolded, and right if it is folded.
 void FileEditor::paintFold(QPainter& painter, const QTextBlock& head, const QRect& place) const
 {
     constexpr qreal half = 3.5, flat = 2.2;
@@ -427,7 +427,7 @@ void FileEditor::paintFold(QPainter& painter, const QTextBlock& head, const QRec
     painter.restore();
 }
 
-/// Behind the line that is seen.
+/// Paints the number of hidden lines after the first line of a folded block.
 void FileEditor::paintFoldedCount(QPainter& painter, const QTextBlock& head, const QRectF& place) const
 {
     const QFontMetrics metrics(font());
@@ -474,7 +474,7 @@ void FileEditor::paintEvent(QPaintEvent* event)
                 const bool isRest = i == removedMax - 1 && gone.lines.size() > removedMax;
                 const auto text = isRest ? tr("… %n more line(s)", nullptr, int(gone.lines.size()) - i) : gone.lines[i];
                 const int indent =
-                    int(text.size() - QStringView(text).trimmed().size()); // blanks are not struck through
+                    int(text.size() - QStringView(text).trimmed().size()); // Don't strike through the indentation.
                 const int begin =
                     left + QFontMetrics(font()).horizontalAdvance(u' ') * (text.startsWith(u' ') ? indent : 0);
                 painter.drawText(QPoint(begin, top + QFontMetrics(font()).ascent()),

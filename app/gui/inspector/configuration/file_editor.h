@@ -1,7 +1,7 @@
 #pragma once
 
-// A configuration file as text that can be changed: numbers, colours, a bar at lines that differ from the lab's file
-// with the old lines struck through, and messages below the lines that they are about.
+// The editor for configuration files. Has line numbers, syntax highlighting, folding, an inline diff against the lab's
+// version, and findings shown below their lines.
 
 #include "gui/inspector/configuration/file_completions.h"
 #include "gui/inspector/configuration/findings.h"
@@ -25,45 +25,46 @@ public:
     ~FileEditor() override;
 
     QString text() const;
-    /// Another file: nothing before it can be undone.
+    /// Shows a different file and clears the undo history.
     void showText(const QString& text);
-    /// The same file, as one step of undo; the cursor stays in its line.
+    /// Replaces the current file's text as one undo step. The cursor stays on its line.
     void replaceText(const QString& text);
 
     void showDifference(const LineDifference& difference);
     void showFindings(const QList<Finding>& findings);
     const QList<Finding>& findings() const { return m_findings; }
-    /// Also of the line that is being written.
+    /// Shows all findings, including those hidden on the line being edited.
     void showAllFindings();
-    /// To the next message, or with −1 to the one before.
+    /// Moves the cursor to the next (1) or previous (-1) finding, wrapping around.
     void goToFinding(int by);
-    void goToLine(int line); ///< from 0; it is selected
-    /// The line that a step is about, from 0: it has a colour until the text changes, and the cursor at its end.
+    void goToLine(int line); ///< Selects and centres the 0-based line.
+    /// Highlights the 0-based line that a step refers to, until the text changes. Puts the cursor at its end.
     void pointAt(int line);
-    /// Blocks of which only the first line is seen. They open where the cursor goes into them.
+    /// Returns the folded blocks. A block unfolds when the cursor enters it.
     LineFolds folds() const { return foldsOf(*document()); }
     void setFolds(const LineFolds& folds);
-    /// The block that a line begins or stands in.
+    /// Folds or unfolds the block that starts at or contains `line`.
     void toggleFold(int line);
     void fix(const Finding& finding);
-    /// More has become known of what is offered in an expression.
+    /// Refreshes the PromQL completions after more series names have arrived.
     void seriesArrived();
 
-    /// What may be written at a place; asked at each key.
+    /// Sets the callback that returns the completions at a position. It is called on every keystroke.
     void setCompletions(std::function<FileCompletions(int line, int column)> completions)
     {
         m_completions = std::move(completions);
     }
-    /// What the key at a place means; shown to who points at it, and by F1.
+    /// Sets the callback that returns help for the key at a position. The help is shown on hover and with F1.
     void setMeanings(std::function<QString(int line, int column)> meanings) { m_meanings = std::move(meanings); }
 
-    /// Longer files are not taken from the clipboard or a drop.
+    /// The size limit for pasting text and dropping files.
     static constexpr int textMax = 1'000'000;
 
 Q_SIGNALS:
     void edited();
     void dropRefused(const QString& why);
-    void loadWanted(); ///< Ctrl+Enter
+    void loadWanted(); ///< Emitted on Ctrl+Enter.
+    /// Emitted on a click in the gutter, to restore the lab's version of the lines around `line`.
     void putBackWanted(int line);
 
 protected:
@@ -86,10 +87,12 @@ private:
     void applyTheme();
     void textEdited();
     void cursorMoved();
+    /// Underlines findings and highlights search matches.
     void markText();
-    /// Makes room below the lines for what stands there, and puts the notes into it.
+    /// Reserves space below lines for notes and removed lines, then positions the notes.
     void arrangeNotes();
     void placeNotes();
+    /// Applies a lint repair, unless the text has changed since it was linted.
     void repair(const Repair& repair);
     bool isShown(const Finding& finding) const;
     int gutterWidth() const;
@@ -102,8 +105,9 @@ private:
     void openAtCursor();
     void openTouched();
     void walk(QKeyEvent* event);
-    /// Calls for each line in sight with the place of its text and all below it.
+    /// Calls `visit` with each visible line and its rectangle, including the space reserved below it.
     void eachLine(const std::function<void(const QTextBlock&, const QRectF&)>& use) const;
+    /// Moves, duplicates, deletes or comments lines. Returns false if `event` is not such a shortcut.
     bool editLines(const QKeyEvent& event);
     void beginLine();
     void indent(bool more);
@@ -112,16 +116,16 @@ private:
     void showMeaning(const QTextCursor& place);
     void takeFile(const QList<QUrl>& files);
 
-    NotedLayout* m_layout = nullptr; ///< the document's
+    NotedLayout* m_layout = nullptr; ///< Owned by the document.
     QWidget* m_gutter = nullptr;
     FindBar* m_find = nullptr;
     QList<Finding> m_findings;
-    QList<LineNote*> m_notes; ///< a finding each
+    QList<LineNote*> m_notes; ///< One for each entry of m_findings.
     LineDifference m_difference;
-    QString m_known; ///< the text that edited() was last told of
+    QString m_known; ///< The text at the last edited() signal or loadText() call.
     int m_pointedLine = -1;
-    int m_writtenLine = -1; ///< which nobody judges until it is left
-    bool m_isWalking = false; ///< the cursor goes past what is folded
+    int m_writtenLine = -1; ///< Its findings are hidden until the cursor leaves it; -1 if none.
+    bool m_isWalking = false; ///< Set during Up and Down, which must not unfold blocks.
     std::function<FileCompletions(int, int)> m_completions;
     std::function<QString(int, int)> m_meanings;
     FileCompletions m_offered;

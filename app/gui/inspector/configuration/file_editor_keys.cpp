@@ -1,4 +1,5 @@
-// The keys of the editor of files: it writes as YAML wants it, and lets who came by Tab go on by Tab.
+// Input handling of FileEditor: YAML-aware indentation, shortcuts, completion and pasting. After the editor is entered
+// with Tab, Tab keeps moving the focus until the user types.
 
 #include "gui/inspector/configuration/file_editor.h"
 #include "gui/inspector/configuration/find_bar.h"
@@ -23,7 +24,7 @@ namespace halab::app {
 namespace {
 
 constexpr int indentation = 2;
-/// Long enough to be read; the next key ends it.
+/// Long enough to read the help. The next keystroke hides it.
 constexpr int meaningShownMs = 20'000;
 
 int blanksOf(const QString& line)
@@ -34,7 +35,8 @@ int blanksOf(const QString& line)
     return blanks;
 }
 
-/// Where the next line begins: below a key one step further, in an item of a list below its first key.
+/// Returns the indentation for the line after `line`: one level deeper after a key that opens a block, and aligned with
+/// the first key in a list item.
 int nextIndent(const QString& line)
 {
     const int blanks = blanksOf(line);
@@ -52,18 +54,20 @@ bool isWriting(const QKeyEvent& event)
         event.key() != Qt::Key_Escape;
 }
 
-/// Keys that change lines, as in other editors: the window has other uses for some of them.
+/// Returns true for the common shortcuts that move, duplicate, comment or delete lines. Some override shortcuts of the
+/// window.
 bool isOfLines(const QKeyEvent& event)
 {
     const auto with = event.modifiers() & ~Qt::KeypadModifier;
     const bool isUpOrDown = event.key() == Qt::Key_Up || event.key() == Qt::Key_Down;
-    const bool isComment = event.key() == Qt::Key_Slash || event.key() == Qt::Key_NumberSign; // the second in German
+    // Ctrl+# is for German keyboards.
+    const bool isComment = event.key() == Qt::Key_Slash || event.key() == Qt::Key_NumberSign;
     return (isUpOrDown && (with == Qt::AltModifier || with == (Qt::AltModifier | Qt::ShiftModifier))) ||
         (isComment && (with & Qt::ControlModifier)) ||
         (event.key() == Qt::Key_K && with == (Qt::ControlModifier | Qt::ShiftModifier));
 }
 
-/// F4, and as in other editors Ctrl+Shift and a bracket, which not every keyboard has there.
+/// Returns true for the common Ctrl+Shift+bracket, and for F4, since not every keyboard layout has bracket keys.
 bool isOfFolds(const QKeyEvent& event)
 {
     const auto with = event.modifiers() & ~Qt::KeypadModifier;
@@ -100,7 +104,8 @@ bool FileEditor::event(QEvent* event)
         const auto* key = static_cast<QKeyEvent*>(event);
         const bool isEnter = key->key() == Qt::Key_Return || key->key() == Qt::Key_Enter;
         const bool isOurs = key->modifiers() == Qt::ControlModifier && (isEnter || key->key() == Qt::Key_M);
-        const bool isHelp = key->key() == Qt::Key_F1 && !meaningAt(textCursor()).isEmpty(); // else the window's
+        // Otherwise the window handles F1.
+        const bool isHelp = key->key() == Qt::Key_F1 && !meaningAt(textCursor()).isEmpty();
         if (isOurs || isHelp || key->key() == Qt::Key_F8 || isOfLines(*key) || isOfFinding(*key) || isOfFolds(*key)) {
             event->accept();
             return true;
@@ -144,7 +149,7 @@ void FileEditor::keyPressEvent(QKeyEvent* event)
     if (event->key() == Qt::Key_Tab || event->key() == Qt::Key_Backtab)
         return indent(event->key() == Qt::Key_Tab);
     if (isWriting(*event))
-        setTabLeaves(false); // who writes wants to indent
+        setTabLeaves(false); // Once the user types, Tab indents.
     if (isEnter)
         return beginLine();
     QPlainTextEdit::keyPressEvent(event);
@@ -154,7 +159,6 @@ void FileEditor::keyPressEvent(QKeyEvent* event)
         closePopup();
 }
 
-/// Past what is folded, as if it were not there.
 void FileEditor::walk(QKeyEvent* event)
 {
     const int column = textCursor().positionInBlock();
@@ -168,14 +172,14 @@ void FileEditor::walk(QKeyEvent* event)
     if (line == textCursor().block())
         return;
     if (!line.isValid())
-        return openAtCursor(); // nothing is seen behind it
+        return openAtCursor(); // No visible line follows the fold.
     auto cursor = textCursor();
     cursor.setPosition(line.position() + std::min(column, line.length() - 1),
         event->modifiers() & Qt::ShiftModifier ? QTextCursor::KeepAnchor : QTextCursor::MoveAnchor);
     setTextCursor(cursor);
 }
 
-/// Lines change as they are seen: a fold opens that is among those of the selection, or beside them.
+/// Unfolds the blocks that overlap or adjoin the selection, so that line commands change only visible lines.
 void FileEditor::openTouched()
 {
     const int first = document()->findBlock(textCursor().selectionStart()).blockNumber() - 1;
@@ -208,7 +212,8 @@ bool FileEditor::editLines(const QKeyEvent& event)
     return true;
 }
 
-/// Not with Ctrl, which loads the file. Who has typed a whole word of PromQL goes on to the next line.
+/// Enter does not accept a completion with a modifier (Ctrl+Enter reloads). After a fully typed PromQL word, it starts
+/// a new line instead.
 bool FileEditor::enterTakes(const QKeyEvent& event) const
 {
     if (event.modifiers() != Qt::NoModifier)
@@ -225,7 +230,7 @@ void FileEditor::seriesArrived()
         offer();
 }
 
-/// Who has not begun a word is helped where he asks.
+/// Before a word is started, completions open only on request or if the syntax requires a token.
 void FileEditor::offer()
 {
     const auto cursor = textCursor();
@@ -246,7 +251,7 @@ void FileEditor::take(const Completion& chosen)
 {
     if (const auto expression = m_offered.expression) {
         auto edit = editFor(expression->text, expression->context, chosen);
-        if (expression->quote == u'"') // PromQL takes the other ones as well
+        if (expression->quote == u'"') // Single quotes are also valid PromQL, and don't end the YAML string.
             edit.text.replace(u'"', u'\'');
         QTextCursor cursor(document());
         cursor.setPosition(int(expression->position + edit.start));
@@ -272,7 +277,7 @@ void FileEditor::beginLine()
     const auto before = cursor.block().text().left(cursor.positionInBlock());
     if (const auto blanks = before.size() - before.trimmed().size() - blanksOf(before);
         !cursor.hasSelection() && blanks > 0)
-        cursor.movePosition(QTextCursor::Left, QTextCursor::KeepAnchor, int(blanks)); // none stays at a line's end
+        cursor.movePosition(QTextCursor::Left, QTextCursor::KeepAnchor, int(blanks)); // Remove trailing spaces.
     cursor.insertText(u'\n' + QString(nextIndent(before), u' '));
     setTextCursor(cursor);
     ensureCursorVisible();
@@ -328,7 +333,7 @@ QString FileEditor::meaningAt(const QTextCursor& place) const
     return m_meanings ? m_meanings(place.blockNumber(), place.positionInBlock()) : QString();
 }
 
-/// Below its line, as what is offered.
+/// Shows the help below the line, like the completion popup.
 void FileEditor::showMeaning(const QTextCursor& place)
 {
     const auto line = cursorRect(place);
@@ -348,7 +353,7 @@ bool FileEditor::viewportEvent(QEvent* event)
     return true;
 }
 
-/// A file that is dropped, or was copied, is the new text as a whole; undo brings the old one back.
+/// Replaces the entire text with a dropped or pasted file. This can be undone.
 void FileEditor::takeFile(const QList<QUrl>& files)
 {
     if (files.size() != 1)
@@ -362,7 +367,7 @@ void FileEditor::takeFile(const QList<QUrl>& files)
     showAllFindings();
 }
 
-/// Text alone, and nothing that cannot be seen.
+/// Pastes plain text only, with invisible characters escaped.
 void FileEditor::insertFromMimeData(const QMimeData* source)
 {
     if (const auto urls = source->urls(); !urls.isEmpty() && urls.front().isLocalFile())

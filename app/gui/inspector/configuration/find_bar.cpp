@@ -18,8 +18,8 @@ namespace halab::app {
 
 namespace {
 
-constexpr int foundMax = 2000; ///< more are not marked
-constexpr int besideEditor = 10, fieldLeast = 5, fieldMost = 12; // letters
+constexpr int foundMax = 2000; ///< Further matches are ignored.
+constexpr int besideEditor = 10, fieldLeast = 5, fieldMost = 12;
 
 } // namespace
 
@@ -52,7 +52,7 @@ FindBar::FindBar(QPlainTextEdit* editor)
         before->setIcon(symbolIcon(Symbol::Up, color));
         next->setIcon(symbolIcon(Symbol::Down, color));
         end->setIcon(symbolIcon(Symbol::Cross, color));
-        m_text->setMinimumWidth(fieldLeast * Theme::letter()); // beside a narrow node
+        m_text->setMinimumWidth(fieldLeast * Theme::letter()); // Lets the bar fit a narrow editor.
         m_text->setMaximumWidth(fieldMost * Theme::letter());
     };
     connect(before, &QToolButton::clicked, this, [this] { go(-1); });
@@ -60,7 +60,7 @@ FindBar::FindBar(QPlainTextEdit* editor)
     connect(end, &QToolButton::clicked, this, &FindBar::close);
     connect(m_text, &QLineEdit::textChanged, this, [this] {
         look();
-        if (!m_found.isEmpty()) { // from where the cursor is
+        if (!m_found.isEmpty()) { // Search from the cursor.
             auto cursor = m_editor.textCursor();
             cursor.setPosition(cursor.selectionStart());
             m_editor.setTextCursor(cursor);
@@ -112,7 +112,7 @@ void FindBar::go(int by)
         return one.selectionStart() == cursor.selectionStart() && one.selectionEnd() == cursor.selectionEnd();
     });
     const int from = cursor.selectionStart() + (isAtMatch && by > 0 ? 1 : 0);
-    auto wanted = by > 0 ? m_found.front() : m_found.back(); // round the end
+    auto wanted = by > 0 ? m_found.front() : m_found.back(); // Wrap around.
     for (qsizetype i = 0; i < m_found.size(); ++i) {
         const auto& one = m_found[by > 0 ? m_found.size() - 1 - i : i];
         if (by > 0 ? one.selectionStart() >= from : one.selectionStart() < from)
@@ -160,7 +160,7 @@ QList<QTextEdit::ExtraSelection> FindBar::marks() const
     return out;
 }
 
-/// In the window these keys mean something else.
+/// Handles Ctrl+F, Enter, F3 and Esc, overriding the window's shortcuts.
 bool FindBar::eventFilter(QObject* watched, QEvent* event)
 {
     if (event->type() != QEvent::ShortcutOverride && event->type() != QEvent::KeyPress)

@@ -11,25 +11,26 @@ class QPlainTextEdit;
 
 namespace halab::app {
 
-/// Finds text in an editor: a field over its upper right corner. Enter goes to the next place, Shift+Enter to the one
-/// before, Esc closes it.
+/// A search bar over the top right corner of an editor. Enter goes to the next match, Shift+Enter to the previous one,
+/// and Esc closes it.
 class FindBar : public QFrame {
     Q_OBJECT
 
 public:
     explicit FindBar(QPlainTextEdit* editor);
 
-    /// With the selected word in it.
+    /// Shows and focuses the bar, using the editor's selection as the query.
     void open();
+    /// Selects the next (1) or previous (-1) match, wrapping around.
     void go(int by);
-    /// The text has changed.
+    /// Searches again after the document or the query has changed.
     void look();
     void place();
-    /// All that was found, for the editor to mark; nothing while it is closed.
+    /// Returns the highlights for the editor to show. Empty while the bar is closed.
     QList<QTextEdit::ExtraSelection> marks() const;
 
 Q_SIGNALS:
-    void changed(); ///< other places
+    void changed(); ///< Emitted when matchHighlights() changes.
 
 protected:
     bool eventFilter(QObject* watched, QEvent* event) override;

@@ -24,7 +24,7 @@ namespace halab::app {
 
 namespace {
 
-/// Targets of file_sd_configs, or jobs of scrape_config_files.
+/// Returns true if the file holds targets for file_sd_configs or jobs for scrape_config_files, rather than rules.
 bool hasNoRules(const std::string& text, const std::string& path)
 {
     const auto root = yaml::load(text, path, yaml::Dialect::GoV3);
@@ -41,7 +41,7 @@ Status read(const FileToJudge& file)
     if (file.kind == lab::NodeKind::Alertmanager && file.isMain)
         return status(alertmanager::loadConfig(text, path, alertmanager::releaseFor(file.like.toStdString())));
     if (file.kind != lab::NodeKind::Prometheus)
-        return {}; // a template, say: the node tells at its reload
+        return {}; // For example a template; the node reports errors when it reloads.
     prometheus::Options options(prometheus::releaseFor(file.like.toStdString()));
     options.features = {file.features.toStdString()};
     const auto& traits = options.traits();
@@ -56,7 +56,7 @@ Status read(const FileToJudge& file)
     return status(prometheus::readRuleFile(text, path, traits, prometheus::semanticsOf(options)));
 }
 
-/// The word that a message is about: the one it names, else the one at its column.
+/// Sets the finding's range to the word that its message names, or else to the rest of the line from its column.
 void findWord(Finding& finding, const QString& line)
 {
     static const QRegularExpression named(
@@ -76,7 +76,8 @@ void findWord(Finding& finding, const QString& line)
     finding.length = int(line.size()) - finding.column;
 }
 
-/// An error may be several lines, of which each names its place: "  line 5: …", "FILE: 7:3: …".
+/// Splits a loader error into findings. Each line of the message may have its own location: "  line 5: …", "FILE: 7:3:
+/// …".
 QList<Finding> findingsOfError(const Error& error, const QStringList& lines)
 {
     static const QRegularExpression placed(QStringLiteral("^(?:yaml: )?(?:line )?(\\d+)(?::(\\d+))?: (.*)$"));
@@ -105,7 +106,7 @@ QList<Finding> findingsOfError(const Error& error, const QStringList& lines)
     return findings;
 }
 
-/// The key that was meant by one that nobody knows.
+/// For an unknown key, suggests the closest known key as the replacement.
 void findKey(Finding& finding, const FileToJudge& file, const QStringList& lines)
 {
     if (!finding.text.contains(QStringLiteral("not found in type")))
@@ -116,7 +117,8 @@ void findKey(Finding& finding, const FileToJudge& file, const QStringList& lines
     finding.fix = likelyWord(lines[finding.line].mid(finding.column, finding.length), keys);
 }
 
-/// Alerts are sent there already: who has the same name with another port means somebody else.
+/// Returns true if `address` is already listed under `alertmanagers`. A second entry with that host and another port
+/// then probably means another node.
 bool isToldAlready(const QStringList& lines, const QString& address)
 {
     for (int line = 0; line < lines.size(); ++line)
@@ -126,7 +128,8 @@ bool isToldAlready(const QStringList& lines, const QString& address)
     return false;
 }
 
-/// Addresses that a Prometheus takes, and at which nobody answers it.
+/// Returns warnings for targets that Prometheus accepts but that cannot work: unknown nodes, and alerts sent to the
+/// gossip port.
 QList<Finding> addressFindings(const FileToJudge& file, const QStringList& lines)
 {
     static const QRegularExpression address(QStringLiteral("([A-Za-z][A-Za-z0-9_.-]*):(\\d+)(?=[\\s,'\"\\]]|$)"));
@@ -164,9 +167,10 @@ QList<Finding> addressFindings(const FileToJudge& file, const QStringList& lines
     return findings;
 }
 
+/// Validates a Kubernetes manifest.
 QList<Finding> manifestFindings(const FileToJudge& file, const QStringList& lines)
 {
-    // The line says where it is, and a whole path is wider than the editor.
+    // Strip field paths: the line already shows the location, and a full path is wider than the editor.
     static const QRegularExpression above(QStringLiteral(R"((^|field ")(?:[\w\[\]]+\.)+)"));
     QList<Finding> findings;
     lab::kubernetes::Objects objects;

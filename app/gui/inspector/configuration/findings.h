@@ -1,7 +1,7 @@
 #pragma once
 
-// What is wrong with a file, in the words of the program that will read it. Quick and bounded: it is asked while
-// somebody types.
+// Validates a configuration file with the loader of the server that will read it, and reports that loader's messages.
+// Runs while the user types, so it must be fast, and the input size is limited.
 
 #include "exercise/node_state.h"
 
@@ -13,44 +13,46 @@
 
 namespace halab::app {
 
-/// A change that mends it for certain, if the text there is still the one that was judged.
+/// A text replacement that fixes a finding. Valid only while the text is the same as when it was linted.
 struct Repair {
-    int line = 0, column = 0; ///< from 0
-    QString before, after; ///< of one line or several
-    QString lineText; ///< of the whole first line, as it was judged
+    int line = 0, column = 0; ///< 0-based.
+    QString before, after; ///< The old and the new text; either may span several lines.
+    QString lineText; ///< The complete text of `line` when it was linted.
 
     bool operator==(const Repair&) const = default;
 };
 
+/// An error, warning or hint that the editor shows below a line.
 struct Finding {
-    int line = 0; ///< from 0
-    int column = 0; ///< from 0, of the word that is meant
-    int length = 0; ///< 0 = the whole line
+    int line = 0; ///< 0-based.
+    int column = 0; ///< The 0-based start of the offending text.
+    int length = 0; ///< The length of the offending text, which is underlined.
     QString text;
-    bool isError = true; ///< else the file is taken, and does not do what it seems to
-    QString fix{}; ///< what the word should be; empty = nobody knows
-    QString help{}; ///< what it means, or what to do about it
-    // Of the linter, which looks at all nodes together:
-    bool isHint = false; ///< worth knowing, no more
+    bool isError = true; ///< If false, the file loads but may not do what it seems to.
+    QString fix{}; ///< A suggested correction of the offending text; empty if unknown.
+    QString help{}; ///< An explanation, or advice on fixing the problem.
+    // Set only by the linter, which checks all nodes together:
+    bool isHint = false; ///< Merely informational.
     std::optional<Repair> repair{};
 
     bool operator==(const Finding&) const = default;
 };
 
-/// Longer texts are judged by the node alone.
+/// The editor does not validate longer texts; only the node does, when it loads them.
 inline constexpr qsizetype judgedMax = 200'000;
 
+/// A node's configuration file, with the context needed to validate it and to offer completions.
 struct FileToJudge {
     lab::NodeKind kind = lab::NodeKind::Prometheus;
     QString path;
-    bool isMain = true; ///< the one that --config.file names
+    bool isMain = true; ///< True for the file that --config.file names.
     QString text;
-    QMap<QString, lab::NodeKind> nodes{}; ///< of the lab, by name
-    QString like{}; ///< the release that the node answers as; empty = the oldest
-    QString features{}; ///< of --enable-feature, with commas
+    QMap<QString, lab::NodeKind> nodes{}; ///< All nodes of the lab, by name.
+    QString like{}; ///< The release that the node emulates (--like); empty for the default.
+    QString features{}; ///< The values of --enable-feature, separated by commas.
 };
 
-/// At most one a line, in the order of the lines.
+/// Returns the file's findings in line order, at most one per line.
 QList<Finding> findingsOf(const FileToJudge& file);
 
 } // namespace halab::app

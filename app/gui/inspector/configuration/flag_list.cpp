@@ -18,10 +18,10 @@ namespace halab::app {
 
 namespace {
 
-/// The list scrolls, and so does the page around it.
+/// Scrolls all enclosing scroll areas (the list and the page) to make `widget` visible.
 void bringIntoSight(QWidget* widget)
 {
-    settleLayouts(); // what was added a moment ago has no place yet
+    settleLayouts(); // A widget that was just added has no geometry yet.
     for (auto* above = widget->parentWidget(); above; above = above->parentWidget())
         if (auto* area = qobject_cast<QScrollArea*>(above))
             area->ensureWidgetVisible(widget, 0, 0);
@@ -89,11 +89,11 @@ FlagRow* FlagList::addRow(const FlagText& flag)
     auto* row = new FlagRow(flag, m_known.keys(), m_inside);
     row->show(m_known.value(flag.name));
     m_column->insertWidget(int(m_rows.size()), row);
-    row->setVisible(true); // a layout shows it later, and a hidden one has no place that could be brought into sight
+    row->setVisible(true); // The layout would show it only later, and a hidden row cannot be scrolled into view.
     m_rows << row;
     connect(row, &FlagRow::edited, this, [this, row] {
         Q_EMIT edited();
-        arrange(); // it may have got a note
+        arrange(); // The row may now have a note.
         bringIntoSight(row);
     });
     connect(row, &FlagRow::entered, this, &FlagList::startWanted);
@@ -101,7 +101,7 @@ FlagRow* FlagList::addRow(const FlagText& flag)
         const auto name = row->flag().name;
         const auto isSame = [&](const FlagRow* one) { return one->flag().name == name; };
         if (m_isAll && std::count_if(m_rows.begin(), m_rows.end(), isSame) == 1)
-            return row->valueField()->clear(); // all that the program knows stay in sight
+            return row->valueField()->clear(); // Every known flag keeps a row.
         m_rows.removeOne(row);
         row->hide();
         row->deleteLater();
@@ -171,7 +171,7 @@ void FlagList::arrange()
         row->layout()->activate();
         highest = std::max(highest, row->sizeHint().height() + m_column->spacing());
     }
-    m_area->setMinimumHeight(highest); // the buttons below come first
+    m_area->setMinimumHeight(highest); // Require only one row, so that the buttons below stay visible.
 }
 
 void FlagList::resizeEvent(QResizeEvent* event)

@@ -1,6 +1,6 @@
 #pragma once
 
-// The flags that a node is started with. They are read at a start only, so a change waits for a restart.
+// An editable list of a node's command-line flags. Changes take effect at the node's next start.
 
 #include "gui/inspector/configuration/draft.h"
 #include "gui/inspector/configuration/flag_row.h"
@@ -19,13 +19,14 @@ class FlagList : public QWidget {
 public:
     explicit FlagList(QWidget* parent = nullptr);
 
-    /// Another node. One without files also shows the flags that it was not given.
+    /// Clears the list for another node. `showsUnsetFlags`, used for nodes without files, adds a row for every known
+    /// flag.
     void begin(lab::NodeKind kind, bool isAll);
     void show(const Draft& draft);
     QList<FlagText> flags() const;
-    /// Brings this flag into sight if it is there.
+    /// Scrolls to the first row of the flag, if there is one.
     void goTo(const QString& name);
-    int changed() const { return m_changed; } ///< how many differ from the lab's
+    int changed() const { return m_changed; } ///< Returns how many flags differ from the lab's.
     const QList<FlagRow*>& rows() const { return m_rows; }
 
 Q_SIGNALS:
@@ -40,7 +41,7 @@ private:
     void rebuild(const QList<FlagText>& flags);
     void arrange();
 
-    QMap<QString, FlagRow::Known> m_known; ///< all flags of the program
+    QMap<QString, FlagRow::Known> m_known; ///< All flags that this kind of node accepts, by name.
     bool m_isAll = false;
     int m_changed = 0;
     QList<FlagRow*> m_rows;

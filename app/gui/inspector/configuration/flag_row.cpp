@@ -17,7 +17,7 @@ namespace halab::app {
 namespace {
 
 constexpr int flagTextMax = 2000;
-/// In a narrower pane the value stands below the name.
+/// In a row narrower than this many characters, the value goes below the name.
 constexpr int rowWideLetters = 40;
 constexpr int nameLetters = 17;
 
@@ -66,7 +66,7 @@ FlagRow::FlagRow(const FlagText& flag, const QStringList& names, QWidget* parent
     connect(m_remove, &QToolButton::clicked, this, &FlagRow::removed);
     rest->addWidget(m_remove);
     m_row->addLayout(rest, 1);
-    m_row->addWidget(m_note); // below the value where there is little room
+    m_row->addWidget(m_note); // Goes below the value in a narrow row.
 }
 
 void FlagRow::makeNameField(const FlagText& flag, const QStringList& names)
@@ -102,7 +102,7 @@ std::optional<FlagText> FlagRow::typed() const
     if (m_nameField)
         return typedFlag(m_nameField->text(), m_value->text());
     if (m_isGiven && m_value->text() == shownLine(m_first.value))
-        return m_first; // nobody has typed it: quotes and blanks belong to it
+        return m_first; // Unedited, so any quotes and spaces are part of the value.
     if (m_value->text().trimmed().isEmpty())
         return m_isGiven ? std::optional(FlagText{m_first.name, {}}) : std::nullopt;
     return typedFlag(m_first.name, m_value->text());
@@ -110,7 +110,7 @@ std::optional<FlagText> FlagRow::typed() const
 
 FlagText FlagRow::flag() const { return typed().value_or(FlagText{m_nameField ? QString() : m_first.name, {}}); }
 
-/// Shows how the row was understood: the name in its field, the value in the other. Never changes what it means.
+/// Rewrites the fields as they were parsed: the name in one, the value in the other. Never changes their meaning.
 void FlagRow::tidy()
 {
     const auto flag = typed();

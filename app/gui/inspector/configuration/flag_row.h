@@ -13,26 +13,28 @@ class QToolButton;
 
 namespace halab::app {
 
-/// One flag with one value: its name, a field, what the lab gave it, and a way to take it out.
+/// A row of FlagList for one flag value: the name, a value field, a note with the lab's value, and a remove button.
 class FlagRow : public QWidget {
     Q_OBJECT
 
 public:
     struct Known {
-        QString value; ///< without the flag
+        QString value; ///< Applies if the flag is not set.
         QString about;
     };
 
-    /// A flag without a name, or one that was refused, has a field for its name, too; `names` are offered there.
+    /// If `flag` has no name or is invalid, the name is editable too, with `names` as completions.
     FlagRow(const FlagText& flag, const QStringList& names, QWidget* parent);
 
-    /// What is typed (typed_flag.h). Of a row that is not given, the name at most.
+    /// Returns the flag parsed from the fields. If the row is not set, it has at most a name.
     FlagText flag() const;
+    /// Returns true if this row adds a flag to the command line.
     bool isGiven() const { return typed().has_value(); }
-    /// It is given, also without a value: an empty one may mean something.
+    /// Makes the flag count as set even if its value is empty, which can be meaningful.
     void setGiven(bool given) { m_isGiven = given; }
+    /// Shows the default value as a placeholder and the description as a tooltip.
     void show(const Known& known);
-    /// "was 5s", "new"; empty where nothing differs.
+    /// Sets the note on how the flag differs from the lab's, such as "was 5s" or "new". An empty note is hidden.
     void setNote(const QString& note);
     void arrange(int width);
     QLineEdit* nameField() const { return m_nameField; }
@@ -41,7 +43,7 @@ public:
 Q_SIGNALS:
     void edited();
     void removed();
-    void entered(); ///< Enter in a field
+    void entered();
 
 private:
     void makeNameField(const FlagText& flag, const QStringList& names);
@@ -49,10 +51,11 @@ private:
     void tidy();
 
     QBoxLayout* m_row = nullptr;
+    /// The flag counts as set even if its value is empty.
     bool m_isGiven = false;
-    FlagText m_first; ///< with which it was made
+    FlagText m_first; ///< As passed to the constructor.
     QLabel* m_nameLabel = nullptr;
-    QLineEdit* m_nameField = nullptr; ///< of a new flag
+    QLineEdit* m_nameField = nullptr; ///< nullptr unless the name is editable.
     QLineEdit* m_value = nullptr;
     QLabel* m_note = nullptr;
     QToolButton* m_remove = nullptr;

@@ -15,19 +15,20 @@ namespace {
 using Value = KnownKey::Value;
 
 struct Row {
-    const char* block; ///< in which it stands
+    const char* block; ///< The ID of the block that contains this key.
     const char* key;
     Value value;
     const char* about;
-    const char* below = ""; ///< the block that its value is
+    const char* below = ""; ///< The ID of the block nested under this key.
     bool isList = false;
 };
 
+/// Provides tr() with the translation context of this file.
 struct KeyText {
     Q_DECLARE_TR_FUNCTIONS(KnownKeys)
 
 public:
-    /// Marks a text of a table for translators.
+    /// Marks a string in the table for translation, without translating it.
     static constexpr const char* marked(const char* text) { return text; }
 };
 
@@ -196,12 +197,12 @@ Value valueOf(alertmanager::FieldType type)
     }
 }
 
-/// The servers' own table of what an integration takes.
+/// Returns the keys that an Alertmanager schema, such as that of an integration, accepts.
 QList<KnownKey> keysOfSchema(const alertmanager::Schema& schema)
 {
     QList<KnownKey> keys;
     for (const auto& field : schema.fields) {
-        if (field.until != 0) // a later version has it otherwise: that entry follows
+        if (field.until != 0) // Superseded in a later release, whose entry follows.
             continue;
         keys << KnownKey{.key = QString::fromLatin1(field.key),
             .value = valueOf(field.type),

@@ -1,6 +1,7 @@
 #pragma once
 
-// The keys that the two servers' files may have, by the block in which they stand, with what they mean.
+// The valid keys of Prometheus and Alertmanager configuration files, with types and descriptions, for completion and
+// help.
 
 #include "base/time.h"
 #include "exercise/node_state.h"
@@ -17,13 +18,19 @@ struct KnownKey {
         Duration,
         YesNo,
         Number,
+        /// HOST:PORT.
         Address,
         Url,
+        /// A label name.
         Label,
+        /// A map with arbitrary keys, such as a label set.
         Labels,
+        /// The name of a receiver.
         Receiver,
         File,
+        /// A relabelling action.
         Action,
+        /// A nested mapping.
         Block,
         List
     };
@@ -31,17 +38,18 @@ struct KnownKey {
     QString key;
     Value value = Value::Text;
     QString about;
-    QString block{}; ///< what stands below it
+    QString block{}; ///< The ID of the set of keys nested under this key; empty if unknown.
     bool isList = false;
 
     bool opens() const { return isList || value == Value::Block || value == Value::Labels; }
 };
 
-/// `path`: the keys around the place, from outside in. Empty where any key may stand, or none is known.
+/// Returns the keys allowed under `path`, the enclosing keys from the outermost inwards. Empty if any key is allowed or
+/// none is known.
 QList<KnownKey> knownKeys(lab::NodeKind kind, bool isMain, const QStringList& path);
-/// The last key of the path itself; its key is empty where it is unknown.
+/// Looks up the last key of `path`. The result has an empty `key` if it is unknown.
 KnownKey knownKey(lab::NodeKind kind, bool isMain, const QStringList& path);
 
-QString valueName(KnownKey::Value value); ///< "duration"
+QString valueName(KnownKey::Value value); ///< Returns a translated name such as "duration".
 
 } // namespace halab::app

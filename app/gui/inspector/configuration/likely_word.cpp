@@ -9,7 +9,7 @@ namespace {
 
 constexpr qsizetype comparedMax = 100;
 
-/// How many letters have to be written, left out or changed (Levenshtein).
+/// Returns the number of insertions, deletions and substitutions that turn `a` into `b`.
 int lettersBetween(const QString& a, const QString& b)
 {
     std::vector<int> row(std::size_t(b.size() + 1));

@@ -1,11 +1,14 @@
 #pragma once
 
+// Spelling suggestions for mistyped keys and node names.
+
 #include <QString>
 #include <QStringList>
 
 namespace halab::app {
 
-/// The one of `words` that somebody meant who wrote `word`; empty where none is close, or `word` is one of them.
+/// Returns the entry of `words` closest to the misspelled `word`. Empty if none is close enough, or if `word` is in the
+/// list.
 QString likelyWord(const QString& word, const QStringList& words);
 
 } // namespace halab::app

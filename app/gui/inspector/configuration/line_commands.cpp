@@ -10,11 +10,12 @@ namespace halab::app {
 
 namespace {
 
+/// The range of lines that a selection touches. begin() and end() are document positions.
 struct TouchedLines {
     QTextBlock first, last;
 
     int begin() const { return first.position(); }
-    int end() const { return last.position() + last.length() - 1; } ///< without the last line's own end
+    int end() const { return last.position() + last.length() - 1; } ///< Excludes the last line's newline.
     QString text() const
     {
         QStringList lines;
@@ -29,7 +30,7 @@ TouchedLines touchedLines(const QTextCursor& cursor)
     const auto* document = cursor.document();
     const auto first = document->findBlock(cursor.selectionStart());
     auto last = document->findBlock(cursor.selectionEnd());
-    if (last != first && cursor.selectionEnd() == last.position()) // nothing of it is selected
+    if (last != first && cursor.selectionEnd() == last.position()) // No character of the last line is selected.
         last = last.previous();
     return {first, last};
 }
@@ -48,7 +49,7 @@ void writeOver(const QTextCursor& cursor, int from, int to, const QString& text)
     edit.insertText(text);
 }
 
-/// The selection as it was in lines that begin at `from`, now that they begin at `to`.
+/// Selects from `anchor` to `position`, both relative to the document position `base`.
 void selectAgain(QTextCursor& cursor, int anchor, int position, int to)
 {
     const int last = cursor.document()->characterCount() - 1;

@@ -1,20 +1,20 @@
 #pragma once
 
-// What an editor does with whole lines: the cursor's own, or all that its selection touches. Each is one step of undo.
+// Editor commands that act on the cursor's line, or on all lines that its selection touches. Each is one undo step.
 
 #include <QTextCursor>
 
 namespace halab::app {
 
-/// "# " before each line, or away again where all lines have it.
+/// Prefixes each non-empty line with "# ", or removes the prefix if all are comments.
 void toggleComments(const QTextCursor& cursor);
 void deleteLines(QTextCursor& cursor);
-/// Up (−1) or down (1), past the next line.
+/// Moves the lines up (-1) or down (1) by one line.
 void moveLines(QTextCursor& cursor, int by);
-/// The same lines once more; the cursor goes into the upper (−1) or the lower ones (1).
+/// Duplicates the lines and puts the cursor in the upper (-1) or lower (1) copy.
 void copyLines(QTextCursor& cursor, int by);
 
-/// To the first letter of the line, or before its blanks where the cursor is there already.
+/// Moves the cursor to the line's first non-space character, or to column 0 if it is already there.
 void goToStart(QTextCursor& cursor, QTextCursor::MoveMode mode);
 
 } // namespace halab::app

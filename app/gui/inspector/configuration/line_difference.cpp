@@ -7,12 +7,12 @@ namespace halab::app {
 
 namespace {
 
-/// Lines [from, to) of the text stand for lines [otherFrom, otherTo) of the other one.
+/// Lines [from, to) of the text replace lines [originalFrom, originalTo) of the original.
 struct Place {
     int from = 0, to = 0, otherFrom = 0, otherTo = 0;
 };
 
-/// A comparison of all lines with all others has a bound; beyond it the whole middle counts as changed.
+/// Limits the quadratic diff. Beyond it, everything between the common prefix and suffix counts as one hunk.
 constexpr qsizetype comparisonsMax = 4'000'000;
 
 QList<Place> placesOf(const QStringList& lines, const QStringList& others)
@@ -27,7 +27,7 @@ QList<Place> placesOf(const QStringList& lines, const QStringList& others)
         return {};
     if (rows * columns > comparisonsMax)
         return {{begin, end, begin, otherEnd}};
-    // The longest common sequence of what follows each pair.
+    // The length of the longest common subsequence for each pair of suffixes.
     std::vector<int> common(std::size_t((rows + 1) * (columns + 1)), 0);
     const auto at = [&](qsizetype row, qsizetype column) -> int& {
         return common[std::size_t(row * (columns + 1) + column)];

@@ -6,25 +6,26 @@
 
 namespace halab::app {
 
-/// Where a text differs from another one, line by line.
+/// A line-based diff of a text against its original.
 struct LineDifference {
-    /// Lines of the other text that are gone, and the line that stands before them now; -1 = the first.
+    /// Consecutive lines of the original that are missing from the text.
     struct Removed {
+        /// The 0-based line of the text that precedes the removed lines; -1 at the start of the text.
         int after = -1;
         QStringList lines;
         bool operator==(const Removed&) const = default;
     };
-    QList<int> changed; ///< lines that the other text does not have, from 0
+    QList<int> changed; ///< The 0-based numbers of added or modified lines.
     QList<Removed> removed;
 
     bool isEmpty() const { return changed.isEmpty() && removed.isEmpty(); }
-    /// Each place counts its longer side.
+    /// Returns the number of changed lines or the number of removed lines, whichever is greater.
     int count() const;
 };
 
 LineDifference differenceOf(const QString& text, const QString& other);
 
-/// The text with the place around `line` (changed, or before what is gone) as the other text has it.
+/// Returns `text` with the hunk at `line` restored from `original`. For a pure deletion, `line` is the line before it.
 QString putBack(const QString& text, const QString& other, int line);
 
 } // namespace halab::app

@@ -1,7 +1,7 @@
 #pragma once
 
-// Blocks of a YAML file that are folded: of their lines only the first is seen. The mark is kept with that line, so it
-// stays where it belongs while the text around it changes.
+// Code folding for YAML. A folded block shows only its first line, the head. The fold state is attached to that line,
+// so it follows the line through edits.
 
 #include <QMap>
 #include <QString>
@@ -13,12 +13,13 @@
 
 namespace halab::app {
 
-/// Of a document, by the number of the first line: its text.
+/// The folds of a document: maps the line number of each folded block's first line to that line's text.
 using LineFolds = QMap<int, QString>;
 
+/// Attached to the first line of a folded block.
 class FoldMark : public QTextBlockUserData { };
 
-/// Where a line's text begins; −1 for a comment or an empty line, which belong to what is around them.
+/// Returns the line's indentation, or -1 for a comment or an empty line, which belong to the surrounding block.
 inline int yamlColumn(const QString& line)
 {
     const auto text = QStringView(line).trimmed();
@@ -26,7 +27,7 @@ inline int yamlColumn(const QString& line)
     return isWritten ? int(line.indexOf(text.front())) : -1;
 }
 
-/// Also a list that stands as far left as its key.
+/// Returns true if `line` is nested under `head`. This includes list items with the same indentation as their key.
 inline bool isBelow(const QString& head, const QString& line)
 {
     const int outer = yamlColumn(head), inner = yamlColumn(line);
@@ -46,7 +47,7 @@ inline bool canFold(const QTextBlock& head)
     return line.isValid() && isBelow(head.text(), line.text());
 }
 
-/// The last line of the block that `head` begins; its own number where it begins none.
+/// Returns the number of the last line of the block that `head` starts, or of `head` itself if it starts none.
 inline int foldEnd(const QTextBlock& head)
 {
     int last = head.blockNumber();
@@ -60,7 +61,8 @@ inline int foldEnd(const QTextBlock& head)
     return last;
 }
 
-/// The first line of the innermost block around a line; the line itself where it begins one. Invalid: there is none.
+/// Returns the first line of the innermost block that `line` starts or is part of, or an invalid QTextBlock if there is
+/// none.
 inline QTextBlock foldHead(const QTextBlock& line)
 {
     auto head = line;
@@ -73,7 +75,7 @@ inline bool isFolded(const QTextBlock& head) { return head.userData() != nullptr
 
 inline void setFolded(QTextBlock head, bool folded) { head.setUserData(folded ? new FoldMark : nullptr); }
 
-/// Opens all in which a line is hidden.
+/// Unfolds all blocks that hide `line`.
 inline void unfoldAround(const QTextBlock& line)
 {
     for (auto head = line.previous(); head.isValid(); head = head.previous())
@@ -81,7 +83,7 @@ inline void unfoldAround(const QTextBlock& line)
             setFolded(head, false);
 }
 
-/// Hides what is folded, and shows all else. False: as it was.
+/// Hides folded lines and shows all others. Returns true if any line's visibility changed.
 inline bool hideFolded(const QTextDocument& document)
 {
     bool isOther = false;
@@ -98,7 +100,7 @@ inline bool hideFolded(const QTextDocument& document)
         if (canFold(line))
             hiddenTo = std::max(hiddenTo, foldEnd(line));
         else
-            setFolded(line, false); // its lines have gone
+            setFolded(line, false); // The nested lines were deleted.
     }
     return isOther;
 }
@@ -112,7 +114,7 @@ inline LineFolds foldsOf(const QTextDocument& document)
     return out;
 }
 
-/// Where the lines are still the same.
+/// Marks the saved `folds` as folded if their first lines are unchanged.
 inline void markFolds(const QTextDocument& document, const LineFolds& folds)
 {
     for (auto fold = folds.cbegin(); fold != folds.cend(); ++fold)

@@ -16,7 +16,7 @@ namespace halab::app {
 namespace {
 
 constexpr int besideText = 10, aboveText = 5, noteGap = 8, iconSize = 14;
-/// A narrower note has its button below the text.
+/// In a note narrower than this many characters, the button goes below the text.
 constexpr int noteWideLetters = 30;
 
 } // namespace
@@ -62,7 +62,7 @@ void LineNote::show(const Finding& finding)
     palette.setColor(QPalette::WindowText, finding.isError ? color : theme.colors().text);
     m_text->setPalette(palette);
     const bool canRepair = !finding.fix.isEmpty() || finding.repair;
-    // What a button does need not be said as well.
+    // Omit the advice if a button applies it.
     const auto said = canRepair || finding.help.isEmpty() ? finding.text : finding.text + u'\n' + finding.help;
     m_text->setText(withWholeNames(shownText(said)));
     m_text->setToolTip(shownText(finding.help));

@@ -12,7 +12,7 @@ namespace halab::app {
 
 class WrapLabel;
 
-/// What is said to a line, below it: a message, and a button that says what it would write.
+/// Shows a finding below its line in the editor: the message and, if available, a button that applies the fix.
 class LineNote : public QFrame {
     Q_OBJECT
 
@@ -20,7 +20,7 @@ public:
     explicit LineNote(QWidget* parent);
 
     void show(const Finding& finding);
-    /// The height that it needs; in a narrow pane its button goes below the text.
+    /// Lays out the note for `width` and returns the height it needs. In a narrow note, the button goes below the text.
     int arrange(int width);
     QPushButton* fix() const { return m_fix; }
 

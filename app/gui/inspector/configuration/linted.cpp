@@ -21,10 +21,10 @@ namespace {
 
 using deploy::lint::Severity;
 
-/// How the linter calls a node's file: nodes of a lab may share one, and have different texts in it meanwhile.
+/// Returns a per-node file name for the linter. Nodes may share a lab file but have edited it differently.
 std::string fileName(const QString& node, const QString& path) { return (node + path).toStdString(); }
 
-/// Of the files that differ from the lab's: the first error of each. And flags with which the node would not start.
+/// Returns the first load error of each file that differs from the lab's, and an error if the node's flags are invalid.
 std::vector<lab::LintFinding> unreadableFiles(const WrittenNode& node, const lab::NodeSpec& given)
 {
     const auto flag = [&](QStringView name) {
@@ -84,14 +84,14 @@ deploy::Reading readNodes(std::vector<lab::NodeSpec> specs, const QList<WrittenN
         }
         all.push_back(std::move(spec));
     }
-    for (auto& spec : specs) // those without files: receivers, a balancer
+    for (auto& spec : specs) // Add the nodes without files, such as receivers and load balancers.
         if (std::ranges::none_of(nodes, [&](const WrittenNode& node) { return node.name.toStdString() == spec.name; }))
             all.push_back(std::move(spec));
     reading.deployment = deploy::deploymentOf(all, {});
     return reading;
 }
 
-/// A column in characters becomes one in QString's units, from 0.
+/// Converts a 1-based column in code points to a 0-based QString index.
 int unitsBefore(const QString& line, int characters)
 {
     int units = 0;

@@ -1,7 +1,7 @@
 #pragma once
 
-// What the linter says about all nodes of a lab together, with what is written for them. Pure: it is asked beside the
-// window's thread, while somebody types.
+// Lints all nodes of a lab together, including unsent edits. Uses no shared state, because it runs on a worker thread
+// while the user types.
 
 #include "exercise/lint_finding.h"
 #include "exercise/node_state.h"
@@ -18,23 +18,25 @@
 
 namespace halab::app {
 
+/// A node's flags and files as they are in the editor.
 struct WrittenNode {
     QString name;
     lab::NodeKind kind = lab::NodeKind::Prometheus;
     QList<FlagText> flags;
-    QMap<QString, QString> files; ///< by path
+    QMap<QString, QString> files; ///< File contents by path.
 
     bool operator==(const WrittenNode&) const = default;
 };
 
-/// A node's file.
-using WrittenFile = std::pair<QString, QString>; // node, path
+/// Identifies a file by node name and path.
+using WrittenFile = std::pair<QString, QString>;
 using LintedFiles = QMap<WrittenFile, QList<Finding>>;
 
-/// `labFolder` tells the nodes' environment. With `wishes`, only what one of them asks for.
+/// Returns the lint findings for each file. The rest of the lab is read from `labFolder`. If there are `filters`,
+/// returns only findings that match one of them.
 LintedFiles lint(
     const std::string& labFolder, const QList<WrittenNode>& nodes, const std::vector<lab::LintWish>& wishes = {});
-/// The same with what is about flags, as the guide tells it.
+/// Lints the nodes and returns the findings in the form that the guide shows, including those about flags.
 std::vector<lab::LintFinding> lintForGuide(const std::string& labFolder, const QList<WrittenNode>& nodes);
 
 } // namespace halab::app

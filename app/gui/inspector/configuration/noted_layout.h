@@ -6,23 +6,23 @@
 
 namespace halab::app {
 
-/// Lines with room below them, for what is said there.
+/// A document layout that reserves space below lines, where FileEditor shows findings and removed lines.
 class NotedLayout : public QPlainTextDocumentLayout {
     Q_OBJECT
 
 public:
     using QPlainTextDocumentLayout::QPlainTextDocumentLayout;
 
-    /// Between all lines.
+    /// Pixels added below every line.
     static constexpr int gap = 2;
 
-    /// Of a line's own text, which goes on below where the editor is narrow.
+    /// Returns the height of the line's (possibly wrapped) text, without the space below it.
     int textHeight(const QTextBlock& block) const
     {
         return qRound(QPlainTextDocumentLayout::blockBoundingRect(block).height());
     }
 
-    /// By the line's number.
+    /// Sets the pixels to reserve below lines, by line number.
     void setRoom(const QHash<int, int>& below)
     {
         if (below == m_below)
@@ -32,7 +32,7 @@ public:
         requestUpdate();
     }
 
-    /// Lines are hidden or seen that were not.
+    /// Updates the layout after lines were hidden or shown.
     void linesFolded()
     {
         Q_EMIT documentSizeChanged(documentSize());
@@ -48,6 +48,7 @@ public:
     }
 
 private:
+    /// Reserved pixels, by line number.
     QHash<int, int> m_below;
 };
 

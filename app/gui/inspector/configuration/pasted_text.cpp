@@ -17,7 +17,8 @@ int blanksBefore(const QString& line)
     return blanks;
 }
 
-/// Who selects from the middle of a line on leaves its blanks behind: how many they were, as far as the next ones tell.
+/// Estimates the first line's original indentation from the following lines. It is lost when a selection starts
+/// mid-line.
 int blanksLeftBehind(const QStringList& lines, int nextBlanks)
 {
     constexpr int step = 2;

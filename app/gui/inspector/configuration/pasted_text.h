@@ -1,11 +1,13 @@
 #pragma once
 
+// Adjusts the indentation of YAML that is pasted into the editor.
+
 #include <QString>
 
 namespace halab::app {
 
-/// What is written where somebody pastes lines of YAML behind `before`, the line's text so far. Where that is an
-/// indentation, it stands in the place of the one that the text brought along, and the further lines follow.
+/// Returns the text to insert for pasting `text` after `linePrefix`, the part of the line before the cursor. If that is
+/// only indentation, it replaces the text's own, and the following lines shift to match.
 QString pastedText(const QString& text, const QString& before);
 
 } // namespace halab::app

@@ -10,27 +10,28 @@ namespace halab::app {
 namespace plain_sentence {
 
 struct Meaning {
+    /// Matches the server's error message.
     QRegularExpression message;
-    const char* sentence; ///< %1 is what the expression's first group has found
+    const char* sentence; ///< The explanation. %1 is the pattern's first capture group.
 };
 
 QRegularExpression says(const char* words) { return QRegularExpression(QString::fromLatin1(words)); }
 
-/// "cannot unmarshal WHAT IS WRITTEN into WHAT THE PROGRAM WANTS"
+/// Returns a pattern for "cannot unmarshal !!YAML-KIND into GO-TYPE".
 QRegularExpression unmarshal(const char* written, const char* wanted)
 {
     return QRegularExpression(QStringLiteral("cannot unmarshal !!%1 into (?:%2)(?![\\w.])")
                                   .arg(QLatin1String(written), QLatin1String(wanted)));
 }
 
-// What is written.
+// Patterns for the kind of YAML node in an unmarshal error.
 constexpr auto map = "map", list = "seq", value = "\\w+ `.*`";
-// The types of Go that take a list, keys, or a single value. Of other types nothing is said.
+// Patterns for the Go types that expect a list, a map or a scalar. Other types get no explanation.
 constexpr auto listType = R"(\[\]\S+|config\.AlertmanagerConfigs|model\.LabelNames)";
 constexpr auto mapType = R"(map\[\S+|\w+\.plain|config\.\w+Config|config\.Receiver|model\.LabelSet|rulefmt\.\w+)";
 constexpr auto valueType = R"(string|u?int\d*|float64|bool|time\.Duration|model\.LabelValue|config\.Secret)";
 
-/// The first that fits counts.
+/// Returns the table of explanations. The first match wins.
 const std::vector<Meaning>& meanings()
 {
     static const std::vector<Meaning> all{

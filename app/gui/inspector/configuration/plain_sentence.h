@@ -1,16 +1,16 @@
 #pragma once
 
-// The servers refuse files and flags in the words of Go's libraries. Those words stay, because people search for them.
-// This is the sentence that stands below them.
+// Plain-language explanations for the messages of Go libraries with which the servers reject files and flags. They are
+// shown below the original message, which stays because people search for it.
 
 #include <QString>
 
 namespace halab::app {
 
-/// What a message means, as far as the message itself shows it; empty for one that is not in the table.
+/// Returns a one-sentence explanation based on `message` alone, or an empty string if it is not recognized.
 QString plainSentence(const QString& message);
 
-/// The message, and its plain sentence in the next line if it has one.
+/// Returns `message`, followed by its explanation on a new line if it has one.
 QString withPlainSentence(const QString& message);
 
 } // namespace halab::app

@@ -9,6 +9,7 @@ namespace halab::app {
 
 namespace {
 
+/// Provides tr() with the translation context of this file.
 struct FlagRefusal {
     Q_DECLARE_TR_FUNCTIONS(FlagRefusal)
 };
@@ -17,10 +18,11 @@ struct FlagRefusal {
 
 namespace typed_flag {
 
-/// A flag in one field.
+/// The flag parsed from one input field.
 struct Line {
     QString name;
     std::optional<QString> value;
+    /// The field also contains a second flag.
     bool hasOtherFlag = false;
 };
 
@@ -31,7 +33,7 @@ QString withoutQuotes(const QString& text)
     return found.hasMatch() ? found.captured(1) : text;
 }
 
-/// Without what comes along when a line is copied: invisible letters, the dash of a list, a backslash.
+/// Removes what comes with a copied line: invisible characters, a YAML list dash and a trailing backslash.
 QString cleaned(QString text)
 {
     static const QRegularExpression extra(QStringLiteral(R"re([\x{200B}\x{FEFF}]|^\s*-\s+|\\\s*$)re"));
@@ -54,7 +56,7 @@ Line lineOf(const QString& field)
     return line;
 }
 
-/// The program would print a page and exit.
+/// Returns true if the flag makes the program print its help or version and exit.
 bool wantsPage(const QString& name)
 {
     Flags none("", "");

@@ -1,6 +1,6 @@
 #pragma once
 
-// A flag as people type or paste it: as the guide prints it, or as a line of a shell script, a unit or a compose file.
+// Parses a flag as people type or paste it: from the guide, a shell script, a systemd unit or a compose file.
 
 #include "gui/inspector/configuration/draft.h"
 
@@ -10,9 +10,10 @@
 
 namespace halab::app {
 
-/// What the two fields of a row mean; nothing if both are empty. Each field may hold all of `--name=value`,
-/// `-name=value` or `--name value`, with quotes, blanks around it and a backslash behind it. A name alone is a switch.
-/// A row that is not exactly one flag keeps its two texts, and FlagText::refusal says what is wrong.
+/// Parses the two fields of a flag row. Returns std::nullopt if both are empty. Either field may hold a complete
+/// `--name=value`, `-name=value` or `--name value`, with quotes, surrounding spaces and a trailing backslash. A bare
+/// name is a boolean flag. If the input is not exactly one flag, the result has the raw texts and FlagText::error is
+/// set.
 std::optional<FlagText> typedFlag(const QString& nameField, const QString& valueField);
 
 } // namespace halab::app

@@ -36,7 +36,7 @@ std::optional<WrittenExpression> expressionAt(const QStringList& lines, int line
 {
     if (line < 0 || line >= lines.size())
         return std::nullopt;
-    qsizetype first = line; // the line of the key
+    qsizetype first = line; // Search upwards for the `expr:` line.
     while (first > 0 && !expressionKey().match(lines[first]).hasMatch() && isDeeper(lines[first], 0))
         --first;
     const auto key = expressionKey().match(lines[first]);

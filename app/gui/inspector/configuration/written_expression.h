@@ -1,5 +1,7 @@
 #pragma once
 
+// Locates the PromQL expression under the cursor in a rule file, for completion.
+
 #include <QString>
 #include <QStringList>
 
@@ -7,14 +9,14 @@
 
 namespace halab::app {
 
-/// The PromQL of a rule: its text as it stands in the file, on one line or on several.
+/// The source text of a rule's `expr` value, which may span several lines.
 struct WrittenExpression {
     QString text;
-    qsizetype position = 0; ///< of its first letter in the file
-    QChar quote; ///< that YAML has around it; null = none
+    qsizetype position = 0; ///< The offset of its first character in the file.
+    QChar quote; ///< The enclosing YAML quote, or a null QChar.
 };
 
-/// That around a place of a rule file; nothing where none is written.
+/// Returns the expression at a 0-based position in a rule file, or std::nullopt if there is none.
 std::optional<WrittenExpression> expressionAt(const QStringList& lines, int line, int column);
 
 } // namespace halab::app

@@ -12,7 +12,7 @@ YamlHighlighter::YamlHighlighter(QTextDocument* document)
     connect(&Theme::instance(), &Theme::changed, this, &QSyntaxHighlighter::rehighlight);
 }
 
-/// A line at a time; a text in quotes that goes on in the next line is its state, and the quote.
+/// Highlights one line. The block state is the quote character of a string that continues on the next line, or 0.
 void YamlHighlighter::highlightBlock(const QString& text)
 {
     static const QRegularExpression key(QStringLiteral("\\G[^\\s:#\\[\\]{},'\"][^:#,{}\\[\\]]*(?=:(\\s|$))"));
@@ -61,7 +61,7 @@ void YamlHighlighter::highlightBlock(const QString& text)
             ++at;
             continue;
         }
-        auto end = at + 1; // a plain value: to the line's end, a comment, or what ends it in brackets
+        auto end = at + 1; // A plain scalar ends at the line's end, a comment or a flow delimiter.
         while (end < text.size() && !QStringLiteral(",]}").contains(text[end]) &&
             !(text[end] == u'#' && text[end - 1].isSpace()))
             ++end;

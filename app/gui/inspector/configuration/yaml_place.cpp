@@ -6,11 +6,11 @@ namespace halab::app {
 
 namespace {
 
-/// What stands at the beginning of a line: dashes, and perhaps a key.
+/// The start of a YAML line: list dashes and an optional key.
 struct LineHead {
-    int dash = -1; ///< the first one's column
-    int content = 0; ///< behind the dashes
-    QString key; ///< without its colon; empty = none
+    int dash = -1; ///< The column of the first dash; -1 if there is none.
+    int content = 0; ///< The first column after indentation and dashes.
+    QString key; ///< Without the colon; empty if there is none.
 };
 
 LineHead headOf(const QString& line)

@@ -5,15 +5,17 @@
 
 namespace halab::app {
 
-/// Where in a YAML file somebody writes, also while the file cannot be read yet: found by what is indented.
+/// The position of the cursor in the structure of a YAML file. Derived from indentation, so it also works while the
+/// file is invalid.
 struct YamlPlace {
-    QStringList path; ///< the keys around it, from outside in
-    QString key; ///< whose value is written; empty = a key, or an item of the list of path's last
-    bool isItem = false; ///< behind a dash
-    QString typed; ///< of the word, up to the cursor
-    int start = 0; ///< the word's column
+    QStringList path; ///< The enclosing keys, outermost first.
+    QString key; ///< The key whose value is being typed. Empty when typing a key, or an item of the list at `path`.
+    bool isItem = false; ///< The cursor is after a list dash.
+    QString typed; ///< The current word up to the cursor.
+    int start = 0; ///< The column at which the current word starts.
 };
 
+/// Returns the context at a 0-based line and column.
 YamlPlace yamlPlace(const QStringList& lines, int line, int column);
 
 } // namespace halab::app

@@ -37,14 +37,14 @@ void OfferingEditor::closePopup()
 
 bool OfferingEditor::event(QEvent* event)
 {
-    if (event->type() == QEvent::ShortcutOverride) { // elsewhere Ctrl+Space stops the time, and Esc closes a pane
+    if (event->type() == QEvent::ShortcutOverride) { // Elsewhere, Ctrl+Space pauses lab time and Esc closes a pane.
         const auto& key = *static_cast<QKeyEvent*>(event);
         if (isAsking(key) || (key.key() == Qt::Key_Escape && isOffering())) {
             event->accept();
             return true;
         }
     }
-    // Tab would otherwise be taken for the way to the next control before keyPressEvent.
+    // Handle Tab here, because Qt uses it to move the focus before keyPressEvent() is called.
     if (event->type() == QEvent::KeyPress && isOffering() && static_cast<QKeyEvent*>(event)->key() == Qt::Key_Tab) {
         accept();
         return true;

@@ -1,7 +1,7 @@
 #pragma once
 
-// An editor that offers words beneath its cursor: arrows walk through them, Enter and Tab take one, Esc closes the
-// list, Ctrl+Space asks for it.
+// The base class of editors with a completion popup. Arrow keys move through the list, Enter and Tab accept an entry,
+// Esc closes the list, and Ctrl+Space opens it.
 
 #include "gui/inspector/expression/completions.h"
 
@@ -26,24 +26,25 @@ public:
 
 protected:
     bool event(QEvent* event) override;
-    /// A key that is meant for the list. False: the editor goes on with it.
+    /// Handles a key meant for the popup. Returns false if the editor should process it.
     bool keyForOffers(const QKeyEvent& event);
-    /// Shows the list beside the text at `position`.
+    /// Shows the popup next to the document position `position`.
     void showOffers(const QList<Completion>& offers, int position);
-    /// Finds what may be written at the cursor, and shows it or closes the list.
+    /// Computes the completions at the cursor, and shows them or closes the popup.
     virtual void offer() = 0;
-    /// Writes the chosen one.
+    /// Inserts the chosen completion into the text.
     virtual void take(const Completion& chosen) = 0;
-    /// Whether Enter means the chosen one, and not what it means in the text.
+    /// Returns true if this Enter press accepts the selected completion instead of having its normal effect.
     virtual bool enterTakes(const QKeyEvent& event) const = 0;
-    bool isAsked() const { return m_isAsked; } ///< by Ctrl+Space: helps also who has not begun a word
-    bool hasWalked() const { return m_hasWalked; } ///< by the arrows, since the list opened
+    /// Returns true after Ctrl+Space, which shows completions even before a word is started.
+    bool isAsked() const { return m_isAsked; }
+    bool hasWalked() const { return m_hasWalked; } ///< Returns true if the arrow keys were used since the popup opened.
     void forgetWalk() { m_hasWalked = false; }
 
 private:
     void accept();
 
-    CompletionPopup* m_popup = nullptr; ///< owned by the window; made when first needed
+    CompletionPopup* m_popup = nullptr; ///< Owned by the window; created on first use.
     bool m_isAsked = false;
     bool m_hasWalked = false;
 };

@@ -14,27 +14,29 @@
 
 namespace halab::app {
 
-/// One kind of things that members hold.
+/// One category of data to compare, such as silences or targets.
 struct ComparePage::Aspect {
     lab::NodeKind of;
     QString title;
-    QByteArray target; ///< of the node's API; empty: the trace tells
+    QByteArray target; ///< Empty if the data comes from the trace.
     QList<Card> (*toCards)(const json::Value& answer, const lab::Snapshot& lab);
+    /// Extracts the values to compare from a card.
     CardState (*stateOf)(const Card& card);
 };
 
 namespace {
 
+/// Compares only the card's status chip.
 CardState stateAlone(const Card& card) { return {.state = card.chip}; }
 
-/// Until when it holds may differ after a change that one member has not heard of.
+/// Includes the end time, which differs if one member has missed an update.
 CardState silenceState(const Card& card)
 {
     const auto until = card.rows.isEmpty() ? CardRow() : card.rows.last();
     return {.state = card.chip, .details = card.chip + QStringLiteral(", ") + until.text + u' ' + until.right};
 }
 
-/// Who made an entry and who heard of it differs by nature.
+/// Compares only the alert counts, since an entry's origin always differs between members.
 CardState entryState(const Card& card)
 {
     QStringList numbers;
@@ -48,7 +50,7 @@ CardState entryState(const Card& card)
 
 CardState seenState(const Card&) { return {.state = ComparePage::tr("seen")}; }
 
-/// The members that a node sees, without what it says of itself.
+/// Returns cards for the members that a node sees, without the leading card about its own status.
 QList<Card> seenMembers(const json::Value& status, const lab::Snapshot& lab)
 {
     auto cards = memberCards(status, lab).mid(1);
@@ -93,7 +95,7 @@ ComparePage::ComparePage(QWidget* parent)
     m_column = new QVBoxLayout(this);
     m_column->setContentsMargins(16, 12, 16, 12);
     m_column->setSpacing(10);
-    auto* row = new QVBoxLayout; // side by side they would not show which is which
+    auto* row = new QVBoxLayout; // Stacked, because side by side they would be too narrow for the names.
     row->setSpacing(8);
     const auto choice = [&](const char* name, const QString& accessibleName) {
         auto* box = new ComboBox(this);
@@ -124,7 +126,8 @@ void ComparePage::clear()
 
 QString ComparePage::summary() const { return m_summary->text(); }
 
-/// On the left all that have a twin, on the right those of the same kind.
+/// Fills the first selector with all nodes that have another of their kind, and the second with the others of the
+/// selected kind.
 void ComparePage::fillChoices(const lab::Snapshot& snapshot)
 {
     const auto likes = [&](const lab::NodeView& node) {
@@ -223,14 +226,14 @@ void ComparePage::show(const Inspected& what)
     showTables(comparisons);
 }
 
-/// Kinds of which neither holds anything have no table.
+/// Hides the table of a category in which neither node has items.
 void ComparePage::showTables(const QList<Comparison>& comparisons)
 {
     while (m_tables.size() < comparisons.size()) {
         auto* table = new FigureView({}, this);
         table->setObjectName(QStringLiteral("comparison"));
         table->setSelectionMode(QAbstractItemView::NoSelection);
-        table->setTextElideMode(Qt::ElideMiddle); // what tells matchers apart stands at their end
+        table->setTextElideMode(Qt::ElideMiddle); // Matchers usually differ at their end.
         m_column->insertWidget(m_column->count() - 1, table);
         m_tables << table;
     }

@@ -13,8 +13,8 @@ namespace halab::app {
 class FigureView;
 class WrapLabel;
 
-/// Two members of the cluster side by side: silences, alerts, log entries, whom they see; or targets, rules and alerts
-/// of two Prometheus servers. What differs is marked, and stands first.
+/// The inspector page that compares two nodes: silences, alerts, notification log, peers and configuration of two
+/// Alertmanagers, or targets, rules and alerts of two Prometheus servers. Differences are highlighted and listed first.
 class ComparePage : public InspectorPage {
     Q_OBJECT
 
@@ -35,6 +35,7 @@ private:
     static QList<Aspect> aspects();
 
     void fillChoices(const lab::Snapshot& snapshot);
+    /// Returns the node's response body for an API path at the inspected moment, or std::nullopt if there is none.
     static std::optional<QByteArray> answer(const Inspected& what, const QString& node, const QByteArray& path);
     static Holdings holdings(const Aspect& aspect, const Inspected& what, const QString& node);
     void showTables(const QList<Comparison>& comparisons);

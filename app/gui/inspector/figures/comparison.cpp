@@ -8,6 +8,7 @@ namespace halab::app {
 
 namespace {
 
+/// Provides tr() with the translation context of this file.
 struct CompareText {
     Q_DECLARE_TR_FUNCTIONS(Comparison)
 };
@@ -23,7 +24,7 @@ const Card* cardWith(const QString& key, const QList<Card>& cards)
 Comparison compare(const QString& kind, const Holdings& left, const Holdings& right, CardState (*stateOf)(const Card&))
 {
     Comparison out;
-    // The names stand above; here is more room for what is compared.
+    // Shorten the names to save space; the selectors above show them in full.
     const auto dash = left.member.lastIndexOf(u'-');
     const bool isAlike = dash > 0 && right.member.startsWith(left.member.left(dash + 1));
     const auto headOf = [&](const QString& member) { return isAlike ? u'…' + member.mid(dash) : member; };
@@ -40,7 +41,7 @@ Comparison compare(const QString& kind, const Holdings& left, const Holdings& ri
         if (isDifferent && a.state == b.state && a.details != b.details) {
             a.state = a.details;
             b.state = b.details;
-        } else if (isDifferent && a.state == b.state) { // texts, by the first line that is not the same
+        } else if (isDifferent && a.state == b.state) { // Only the texts differ: show their first differing line.
             const auto one = a.text.split(u'\n'), two = b.text.split(u'\n');
             qsizetype line = 0;
             while (line < one.size() && line < two.size() && one[line] == two[line])
@@ -63,7 +64,7 @@ Comparison compare(const QString& kind, const Holdings& left, const Holdings& ri
     for (const auto& card : right.cards)
         if (!cardWith(card.key, left.cards))
             add(card, nullptr, &card);
-    std::ranges::stable_partition(out.table.rows, &FigureRow::isMarked); // what differs first
+    std::ranges::stable_partition(out.table.rows, &FigureRow::isMarked); // Differences first.
     return out;
 }
 

@@ -1,6 +1,6 @@
 #pragma once
 
-// Two members side by side: what each of them holds, thing by thing. Pure.
+// Compares the items of two nodes, such as their silences, and builds a table of the result. Has no side effects.
 
 #include "gui/inspector/figures/figure_table.h"
 #include "gui/kit/widgets/card.h"
@@ -10,28 +10,28 @@
 
 namespace halab::app {
 
-/// What one member says of things of one kind; as cards, which other pages show.
+/// One node's items of one category, as the cards that other inspector pages show.
 struct Holdings {
     QString member;
-    bool isKnown = false; ///< it has answered
+    bool isKnown = false;
     QList<Card> cards;
 };
 
-/// What is compared of a card.
+/// The values of a card that are compared between two nodes.
 struct CardState {
-    QString state; ///< shown
-    QString details{}; ///< shown where the states are the same and these are not
-    QString text{}; ///< long; not shown
+    QString state; ///< Shown in the table cell.
+    QString details{}; ///< Shown instead if the states are equal but the details differ.
+    QString text{}; ///< A long text. Only its first differing line is shown.
 
     bool operator==(const CardState&) const = default;
 };
 
 struct Comparison {
-    FigureTable table; ///< a row a thing; what differs is marked
+    FigureTable table; ///< One row per item, with differing rows highlighted and first.
     int differences = 0;
 };
 
-/// `kind` heads the column of the things.
+/// Matches the cards of both nodes by key and compares their states. `category` is the header of the first column.
 Comparison compare(const QString& kind, const Holdings& left, const Holdings& right, CardState (*stateOf)(const Card&));
 
 } // namespace halab::app

@@ -30,7 +30,7 @@ QColor CostChart::colorOf(int server)
 
 void CostChart::show(const ScrapeCost& cost, Time labStart)
 {
-    // What is read off stays with its time, while the bars move on.
+    // Keep the same time selected while the bars scroll.
     if (m_read >= 0 && cost.bar > Duration{} && !isZero(m_cost.from))
         m_read -= int(std::lround(seconds(cost.from - m_cost.from) / seconds(cost.bar)));
     m_cost = cost;
@@ -72,7 +72,7 @@ void CostChart::draw(ChartContents& chart)
     const auto values = valueTicks(0, std::max(1.0, most), std::max(2, int(height() / (metrics.height() * 2.8))));
     const double step = values.size() > 1 ? values[1] - values[0] : 1;
     chart.up = {.low = 0,
-        .high = std::max(1.0, most * 1.25), // the factors stand above the bars
+        .high = std::max(1.0, most * 1.25), // Leave space for the load factors above the bars.
         .ticks = textsAt(values, [step](double value) { return tickText(value, step); })};
     chart.across = {.low = -0.5, .high = std::max(1, bars()) - 0.5};
     if (bars() == 0)
@@ -85,7 +85,7 @@ void CostChart::draw(ChartContents& chart)
     chart.across.ticks = textsAt(moments, [this](double at) { return momentText(timeOf(at + 0.5), m_labStart); });
 }
 
-/// Above each run of bars: how many times the work of one server that was.
+/// Labels each run of equal bars with its load as a multiple of one server's, such as "2×".
 void CostChart::paintFactors(QPainter& painter) const
 {
     const double one = m_cost.one.samples;
@@ -101,7 +101,8 @@ void CostChart::paintFactors(QPainter& painter) const
         const auto text = QStringLiteral("%1×").arg(decimalText(factorOf(from)));
         const auto left = positionOf(from, sumOf(from)), right = positionOf(to, sumOf(from));
         const bool isWhole =
-            factorOf(from) > 1.5 && factorOf(from) == std::round(factorOf(from)); // else a server came or went
+            // A fractional factor means that a server started or stopped.
+            factorOf(from) > 1.5 && factorOf(from) == std::round(factorOf(from));
         if (isWhole && right.x() - left.x() >= metrics.horizontalAdvance(text)) {
             painter.setPen(Theme::instance().colors().text);
             painter.drawText(QRectF(left.x(), left.y() - metrics.height() - 2, right.x() - left.x(), metrics.height()),
@@ -125,7 +126,7 @@ void CostChart::paintAbsences(QPainter& painter) const
         const auto begin = positionOf(from, left), end = positionOf(to, left);
         const QRectF need = metrics.boundingRect(QRectF(0, 0, 1000, 1000), Qt::AlignCenter, text);
         if (end.x() - begin.x() < need.width() || begin.y() - need.height() < plotArea().top())
-            continue; // the table tells of it, too
+            continue; // No space; the table also shows the gap.
         painter.setPen(Theme::instance().colors().muted);
         painter.drawText(QRectF(begin.x(), begin.y() - need.height() - 4, end.x() - begin.x(), need.height()),
             Qt::AlignCenter, text);
@@ -200,7 +201,7 @@ void CostChart::keyPressEvent(QKeyEvent* event)
     case Qt::Key_End:
         return read(last);
     default:
-        event->ignore(); // it is the window's
+        event->ignore(); // Let the window handle it.
     }
 }
 

@@ -5,7 +5,8 @@
 
 namespace halab::app {
 
-/// The samples that all servers read, one upon the other, in bars of time. The mouse or ← → read a bar off.
+/// A stacked bar chart of the samples per second that each Prometheus scrapes. Hovering or the arrow keys show a bar's
+/// values.
 class CostChart : public LabChart {
     Q_OBJECT
 
@@ -27,7 +28,8 @@ protected:
 private:
     int bars() const { return m_cost.rates.isEmpty() ? 0 : int(m_cost.rates.front().size()); }
     double sumOf(int bar) const;
-    double timeOf(double bar) const; ///< where a bar begins, in seconds since 1970
+    double timeOf(double bar) const; ///< In Unix seconds.
+    /// Returns the widget position of `value` at the left edge of `bar`.
     QPointF positionOf(double bar, double value) const;
     void paintFactors(QPainter& painter) const;
     void paintAbsences(QPainter& painter) const;
@@ -37,6 +39,7 @@ private:
 
     ScrapeCost m_cost;
     Time m_labStart = zeroTime;
+    /// The bar whose values are shown, or -1.
     int m_read = -1;
 };
 

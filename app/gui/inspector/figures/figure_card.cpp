@@ -17,7 +17,7 @@ namespace halab::app {
 
 namespace {
 
-/// From so many letters on the table stands beside its chart.
+/// The minimum card width, in characters, for putting the table next to the chart.
 constexpr double besideFrom = 44;
 
 } // namespace

@@ -18,18 +18,18 @@ class FigureView;
 class LabChart;
 class WrapLabel;
 
-/// A chart and its twin, a table, with what they say in a sentence: side by side, or one below the other where there is
-/// little room.
+/// A card with a chart, a table of the same data and a summary. Chart and table are side by side, or stacked if the
+/// card is narrow.
 class FigureCard : public QFrame {
     Q_OBJECT
 
 public:
-    /// Takes chart and table.
+    /// Takes ownership of `chart` and `table`.
     FigureCard(const QString& title, LabChart* chart, FigureView* table, QWidget* parent = nullptr);
 
     void setTitle(const QString& title);
     void setSubtitle(const QString& text);
-    /// A control beside the title.
+    /// Adds a control next to the title.
     void addTool(QWidget* tool);
 
     struct Key {
@@ -38,11 +38,11 @@ public:
         QString text;
     };
     void setKeys(const QList<Key>& keys);
-    /// `first` is what matters, and what is read out before the table.
+    /// Sets the texts below the table. Screen readers announce `summary` before the table.
     void setWords(const QString& first, const QString& second);
-    /// Instead of chart and table: why there is none. Empty: there is.
+    /// Shows `text` instead of the chart and table. An empty text shows them again.
     void setNothing(const QString& text);
-    /// Tables alone.
+    /// Hides the chart and its legend, leaving only the table.
     void setChartHidden(bool hidden);
 
 Q_SIGNALS:
@@ -61,11 +61,11 @@ private:
     ElidedLabel* m_subtitle = nullptr;
     QVBoxLayout* m_column = nullptr;
     QHBoxLayout* m_head = nullptr;
-    QWidget* m_toolRow = nullptr; ///< beside the title, or below it
+    QWidget* m_toolRow = nullptr; ///< Next to the title, or below it in a narrow card.
     QHBoxLayout* m_tools = nullptr;
     QPushButton* m_csv = nullptr;
     QWidget* m_body = nullptr;
-    QBoxLayout* m_columns = nullptr; ///< chart with its keys | table with its words
+    QBoxLayout* m_columns = nullptr; ///< Holds the chart with its legend, and the table with its summary.
     QWidget* m_left = nullptr;
     QWidget* m_keyRow = nullptr;
     QList<KeyLabel*> m_keys;

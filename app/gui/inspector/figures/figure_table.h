@@ -1,6 +1,6 @@
 #pragma once
 
-// A small table of figures as a value: what a chart shows, in words and numbers.
+// A small table as a plain value: the data of a chart or a comparison, as text.
 
 #include <QList>
 #include <QString>
@@ -10,9 +10,9 @@ namespace halab::app {
 
 struct FigureRow {
     QStringList cells;
-    QString toolTip{}; ///< where the cells are short for something
-    bool isFaint = false; ///< not known yet at the moment that is shown
-    bool isMarked = false; ///< it differs; its first cell says so in words or signs, too
+    QString toolTip{}; ///< The row in full, if its cells are abbreviated.
+    bool isFaint = false; ///< The row lies after the moment being shown.
+    bool isMarked = false; ///< The row shows a difference. Its first cell must also say so in text.
 
     bool operator==(const FigureRow&) const = default;
 };
@@ -20,14 +20,14 @@ struct FigureRow {
 struct FigureTable {
     QStringList head{};
     QList<FigureRow> rows{};
-    QList<int> numbers{}; ///< columns that stand on the right
-    int wide = 0; ///< the column that takes what room is left
+    QList<int> numbers{}; ///< The indexes of right-aligned columns.
+    int wide = 0; ///< The index of the column that takes the remaining width.
 
     bool operator==(const FigureTable&) const = default;
 
-    /// As RFC 4180 has it, with the head; no cell is taken for a formula by who opens it.
+    /// Returns RFC 4180 CSV with a header row. Escapes cells that a spreadsheet would treat as formulas.
     QString toCsv() const;
-    /// Line by line, for who listens: "9, 221 ms, alertmanager-6".
+    /// Returns one line per row for screen readers, such as "9, 221 ms, alertmanager-6".
     QString spoken() const;
 };
 

@@ -15,8 +15,8 @@ namespace halab::app {
 
 namespace {
 
-constexpr int cellRoom = 26; ///< what the look leaves on both sides of a cell's text
-constexpr int cellSpare = 6; ///< of that, what is there for the eye alone
+constexpr int cellRoom = 26; ///< The total horizontal padding of a cell, in pixels.
+constexpr int cellSpare = 6; ///< The part of figureCellPadding that is dropped when space is tight.
 
 } // namespace
 
@@ -24,7 +24,7 @@ void FigureModel::show(const FigureTable& table)
 {
     if (table == m_table)
         return;
-    // The same shape keeps the marked row, and what listens to it.
+    // If the shape is unchanged, avoid a model reset, which would lose the selection and a screen reader's position.
     if (table.head == m_table.head && table.rows.size() == m_table.rows.size()) {
         m_table = table;
         if (!table.rows.isEmpty())
@@ -140,7 +140,7 @@ void FigureView::fit()
     int needed = 0;
     for (int column = 0; column < columns; ++column)
         needed += widthOf(column);
-    // A text is cut only where there is no room for all, and not before the others have come closer.
+    // Elide text only if the columns don't fit, and reduce their padding first.
     const bool isTight = needed > room;
     QList<int> widths;
     int left = room;
@@ -179,7 +179,7 @@ void FigureView::resizeEvent(QResizeEvent* event)
         fit();
 }
 
-/// Qt makes the first row the current one of who comes with Tab; here it is chosen with the arrows.
+/// Keeps Qt from selecting the first row when the table gets the focus. Rows are selected with the arrow keys.
 void FigureView::focusInEvent(QFocusEvent* event)
 {
     const QSignalBlocker quiet(selectionModel());

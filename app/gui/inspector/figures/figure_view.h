@@ -1,5 +1,7 @@
 #pragma once
 
+// The Qt model and view that display a FigureTable.
+
 #include "gui/inspector/figures/figure_table.h"
 
 #include <QAbstractTableModel>
@@ -28,7 +30,7 @@ private:
     FigureTable m_table;
 };
 
-/// A table of figures as high as its rows. Ctrl+C copies it; a click or Enter opens a row.
+/// Shows a FigureTable, sized to fit its rows. Ctrl+C copies it as CSV; a click or Enter activates a row.
 class FigureView : public QTableView {
     Q_OBJECT
 
@@ -38,16 +40,16 @@ public:
     void show(const FigureTable& table);
     using QTableView::show;
     const FigureTable& table() const { return m_model->table(); }
-    /// Marks a row; −1: none.
+    /// Selects a row without emitting currentRowChanged(). -1 clears the selection.
     void setCurrent(int row);
 
     QSize sizeHint() const override;
     QSize minimumSizeHint() const override;
 
-    static constexpr int rowsShown = 16; ///< more are scrolled to
+    static constexpr int rowsShown = 16; ///< Longer tables scroll.
 
 Q_SIGNALS:
-    void currentRowChanged(int row); ///< by the student
+    void currentRowChanged(int row); ///< Emitted only for changes by the user.
     void opened(int row);
 
 protected:

@@ -24,8 +24,8 @@ namespace halab::app {
 
 namespace {
 
-constexpr int offeredMax = 25; ///< single spreads in the choice
-/// What is chosen: the number of a spread, or one of these.
+constexpr int offeredMax = 25; ///< The number of recent spreads that the selector lists.
+/// Special selector values, used instead of a spread ID.
 constexpr qulonglong latestSilence = 0;
 constexpr qulonglong latestEntry = ~0ULL;
 
@@ -86,7 +86,7 @@ void FiguresPage::makeSpreadCard()
         markStep(-1);
         Q_EMIT changed();
     });
-    // What stands there already may be chosen, too: then the newest silence does not take its place.
+    // Choosing the current item again pins it, so that a new silence does not replace it.
     connect(m_choice, &QComboBox::activated, this, [this] { m_wanted = m_choice->currentData().toULongLong(); });
     m_spreadCard->addTool(m_choice);
     connect(m_spreadCard, &FigureCard::csvWanted, this,
@@ -131,7 +131,7 @@ void FiguresPage::add(const lab::EventBatch& events)
     }
 }
 
-/// A node has the flags of its last start.
+/// Called when a node starts, since it runs with the flags of its last start.
 void FiguresPage::learnGossip(const std::string& node)
 {
     m_controller.settings(QString::fromStdString(node), this,
@@ -203,7 +203,7 @@ void FiguresPage::fillChoice(const std::vector<const Spread*>& spreads, Time sta
         m_choice->removeItem(always);
     std::size_t place = 0;
     for (const auto* spread : spreads) {
-        if (place++ >= offeredMax && spread->number != m_wanted) // the chosen one stays
+        if (place++ >= offeredMax && spread->number != m_wanted) // Always list the selected spread.
             continue;
         m_choice->addItem(QStringLiteral("%1  %2  %3")
                               .arg(labTime(spread->madeAt(), start), newsText(spread->news), shownLine(spread->about)),
@@ -212,7 +212,7 @@ void FiguresPage::fillChoice(const std::vector<const Spread*>& spreads, Time sta
     m_choice->setCurrentIndex(std::max(0, m_choice->findData(m_wanted)));
 }
 
-/// Where nothing of the wanted kind has spread yet the other is shown, and the choice has to say so.
+/// Needed because the other kind is shown while nothing of the selected kind has spread.
 void FiguresPage::nameChoice(const Spread& shown)
 {
     if ((m_wanted != latestSilence && m_wanted != latestEntry) || m_choice->view()->isVisible())
@@ -280,7 +280,7 @@ void FiguresPage::showSpread(const Inspected& what)
 
 void FiguresPage::showCost(const Inspected& what)
 {
-    // While time runs, a long record is added up more rarely: one more scrape hardly changes it.
+    // While the lab runs, recompute less often as the history grows: one more scrape hardly changes the result.
     const Time now = what.snapshot->now;
     const bool runs = !what.past && what.snapshot->speed > 0;
     if (runs && now > m_costAt && now < m_costAt + std::chrono::milliseconds{m_scrapes.size()})
@@ -312,7 +312,6 @@ void FiguresPage::showTablesAlone(bool alone)
     m_costCard->setChartHidden(alone);
 }
 
-/// All views go to the moment at which these members heard of it.
 void FiguresPage::openStep(int step)
 {
     if (step < 0 || step >= m_figure.steps.size())

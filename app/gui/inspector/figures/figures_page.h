@@ -1,7 +1,7 @@
 #pragma once
 
-// The cluster in figures: how news spread among the Alertmanagers, beside what theory expects of them, and what it
-// costs that several Prometheus servers read the same targets.
+// The inspector page with cluster charts: how silences and notification log entries spread by gossip, compared with the
+// expected times, and what it costs that several Prometheus servers scrape the same targets.
 
 #include "gui/inspector/figures/scrape_fold.h"
 #include "gui/inspector/figures/spread_figure.h"
@@ -31,7 +31,8 @@ public:
     void clear() override;
     void showTablesAlone(bool alone) override;
 
-    /// What the picture says of the nodes while a step is marked: when each heard.
+    /// Returns labels for the topology view that say when each node received the update. Empty unless a chart step is
+    /// selected.
     NodeMarks marks() const;
 
     SpreadChart* spreadChart() const { return m_spreadChart; }
@@ -46,12 +47,15 @@ private:
     void makeCostCard();
     void showSpread(const Inspected& what);
     void showCost(const Inspected& what);
-    /// Those that were made by then, the newest first.
+    /// Returns the spreads of updates created up to `moment`, newest first.
     std::vector<const Spread*> spreadsUntil(Time moment) const;
     void fillChoice(const std::vector<const Spread*>& spreads, Time start);
+    /// Returns the spread that matches the selection, or else the newest one. nullptr if there are none.
     const Spread* chosen(const std::vector<const Spread*>& spreads) const;
+    /// Switches the selector between "Latest silence" and "Latest log entry" to match what is shown.
     void nameChoice(const Spread& shown);
-    void markStep(int step); ///< in chart, table and picture; −1: none
+    void markStep(int step); ///< Selects a step in the chart, the table and the topology view. -1 clears the selection.
+    /// Moves all views to the moment at which the step's nodes received the update.
     void openStep(int step);
     void learnGossip(const std::string& node);
     void makeSilence();
@@ -61,15 +65,16 @@ private:
     ScrapeFold m_scrapes;
     GossipMembers m_gossip;
     SpreadTheories m_theories;
-    SpreadFigure m_figure; ///< the one that is shown
-    std::uint64_t m_shown = 0; ///< its spread's number
-    qulonglong m_wanted = 0; ///< what was chosen
+    SpreadFigure m_figure; ///< The figure currently shown.
+    std::uint64_t m_shown = 0;
+    qulonglong m_wanted = 0; ///< A spread ID, or the special value for the latest silence or log entry.
     ScrapeCost m_cost;
     Time m_costAt = zeroTime;
     Time m_startedAt = zeroTime;
-    bool m_isPast = false; ///< what is shown
-    QString m_alertmanager; ///< one that runs: a silence can be made there
-    std::pair<std::uint64_t, std::size_t> m_offered; ///< the newest of the choice, and how many there are
+    bool m_isPast = false; ///< A past moment is being shown.
+    QString m_alertmanager; ///< A running Alertmanager on which to create silences; may be empty.
+    /// The newest spread ID and the spread count when the selector was last filled.
+    std::pair<std::uint64_t, std::size_t> m_offered;
 
     FigureCard* m_spreadCard = nullptr;
     SpreadChart* m_spreadChart = nullptr;

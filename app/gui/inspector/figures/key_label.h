@@ -5,7 +5,7 @@
 
 namespace halab::app {
 
-/// What a line, an area or a colour of a chart stands for.
+/// One entry of a chart legend: a swatch and its text.
 class KeyLabel : public QWidget {
     Q_OBJECT
 

@@ -12,6 +12,7 @@ namespace halab::app {
 
 namespace {
 
+/// Provides tr() with the translation context of this file.
 struct CostText {
     Q_DECLARE_TR_FUNCTIONS(ScrapeCost)
 };
@@ -39,7 +40,7 @@ FigureTable ScrapeCost::table() const
     const auto both = isAlone ? CostText::tr("two (estimate)")
         : servers.size() == 2 ? CostText::tr("two")
                               : CostText::tr("all %1").arg(servers.size());
-    const double factor = isAlone ? 2 : 1; // a second server would do the same again
+    const double factor = isAlone ? 2 : 1; // Estimate: a second server would double the load.
     FigureTable out{.head = {QString(), CostText::tr("one server"), both}, .rows = {}, .numbers = {1, 2}, .wide = 0};
     const auto row = [&](const QString& title, const QString& alone, const QString& together) {
         out.rows << FigureRow{.cells = {title, alone, together},

@@ -1,6 +1,6 @@
 #pragma once
 
-// What it costs that several servers read the same targets, and what it buys. A plain value.
+// The cost and the benefit of several Prometheus servers scraping the same targets, as a plain value.
 
 #include "base/time.h"
 #include "gui/inspector/figures/figure_table.h"
@@ -11,32 +11,37 @@
 
 namespace halab::app {
 
-/// What scraping costs with one server and with all that do it.
+/// The scrape load of one server and of all servers together, with the data for a bar chart over time.
 struct ScrapeCost {
-    QStringList servers; ///< sorted by name
-    Time from = zeroTime; ///< of the first bar
-    Duration bar{}; ///< its width, at least the usual time between two scrapes
-    QList<QList<double>> rates; ///< of each server: samples a second in each bar
+    QStringList servers; ///< Server names, sorted.
+    Time from = zeroTime; ///< The start of the first bar.
+    Duration bar{}; ///< At least the typical scrape interval.
+    QList<QList<double>> rates; ///< Samples per second, indexed by server and then by bar.
     int targets = 0;
-    double interval = 0; ///< seconds between two scrapes of a target, usually
+    double interval = 0; ///< The median scrape interval, in seconds.
 
     struct Load {
-        double samples = 0, bytes = 0; ///< a second, while it scrapes
-        double series = 0; ///< different ones
-        double gap = 0; ///< the longest time between two samples, in seconds; 0: none was longer than usual
+        double samples = 0, bytes = 0; ///< Per second, while scraping.
+        double series = 0; ///< The number of distinct series.
+        double gap = 0; ///< The longest gap between samples, in seconds; 0 if there was no unusual gap.
     };
+    /// The load of a single server (the highest values of any), and that of all servers together.
     Load one, all;
 
+    /// A period in which one server scraped nothing.
     struct Absence {
+        /// Index into `servers`.
         int server = 0;
-        double from = 0, to = 0; ///< in bars
+        double from = 0, to = 0; ///< Start and end, as fractional bar indexes.
         double seconds = 0;
     };
-    QList<Absence> absences; ///< within the bars
+    QList<Absence> absences; ///< Only those that overlap the chart.
 
     bool isEmpty() const { return servers.isEmpty(); }
+    /// Returns the table that compares one server with all servers.
     FigureTable table() const;
-    FigureTable plainTable(Time start) const; ///< bar by bar, for other programs
+    /// Returns one row per bar for CSV export, with times relative to `start`.
+    FigureTable plainTable(Time start) const;
     QString summary() const;
 };
 

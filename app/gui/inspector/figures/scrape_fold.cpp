@@ -9,9 +9,10 @@ namespace halab::app {
 
 namespace {
 
-/// Longer than so many intervals without a sample is a gap.
+/// More than this many scrape intervals without a sample count as a gap.
 constexpr double gapFactor = 2.5;
 
+/// Returns the numeric ID of `name`, assigning the next free one if it is new.
 int numberIn(std::map<std::string, int>& names, const std::string& name)
 {
     return names.emplace(name, int(names.size())).first->second;
@@ -26,7 +27,7 @@ double middleOf(std::vector<double> values)
     return *middle;
 }
 
-/// "Every 2 s" is seen as 1.9987: two digits are meant.
+/// Rounds to two significant digits, since a configured 2 s is measured as, say, 1.9987.
 double roundedInterval(double seconds)
 {
     if (seconds <= 0)
@@ -54,7 +55,7 @@ void ScrapeFold::add(const Event& event)
 
 ScrapeFold::AllSeries ScrapeFold::seriesUntil(Time moment) const
 {
-    std::vector<int> places(m_servers.size()); // by name, whoever has scraped first
+    std::vector<int> places(m_servers.size()); // Order servers by name, regardless of which scraped first.
     int place = 0;
     for (const auto& [name, number] : m_servers)
         places[std::size_t(number)] = place++;
@@ -96,7 +97,7 @@ ScrapeCost ScrapeFold::costAt(Time moment, Time start) const
     return cost;
 }
 
-/// What a server costs while it scrapes: by its last scrapes, also of one that has been stopped since.
+/// Computes each server's load from its latest scrapes, even if it has been stopped since.
 void ScrapeFold::addLoads(ScrapeCost& cost, const AllSeries& all)
 {
     std::map<int, Time> lastOf; // server → its last scrape
@@ -108,7 +109,7 @@ void ScrapeFold::addLoads(ScrapeCost& cost, const AllSeries& all)
     for (const auto& [key, series] : all) {
         const auto& last = *series.scrapes.back();
         if (seconds(lastOf[key.first] - last.at) > gapFactor * series.interval)
-            continue; // a target that had gone before
+            continue; // This target disappeared before the server's last scrape.
         auto& load = loads[std::size_t(key.first)];
         load.samples += last.samples / series.interval;
         load.bytes += last.bytes / series.interval;
@@ -131,7 +132,7 @@ void ScrapeFold::addLoads(ScrapeCost& cost, const AllSeries& all)
 
 void ScrapeFold::addGaps(ScrapeCost& cost, const AllSeries& all, Time moment)
 {
-    std::vector<std::vector<Time>> times(std::size_t(cost.servers.size()) + 1); // the last: of all servers
+    std::vector<std::vector<Time>> times(std::size_t(cost.servers.size()) + 1); // The last entry merges all servers.
     for (const auto& [key, series] : all) {
         for (const auto* scrape : series.scrapes) {
             times[std::size_t(key.first)].push_back(scrape->at);
@@ -141,7 +142,7 @@ void ScrapeFold::addGaps(ScrapeCost& cost, const AllSeries& all, Time moment)
     for (std::size_t i = 0; i < times.size(); ++i) {
         auto& of = times[i];
         if (of.empty())
-            continue; // it has not scraped by then
+            continue; // This server had not scraped yet.
         std::ranges::sort(of);
         of.push_back(moment);
         const bool isServer = i + 1 < times.size();
@@ -151,7 +152,7 @@ void ScrapeFold::addGaps(ScrapeCost& cost, const AllSeries& all, Time moment)
             if (span <= gapFactor * cost.interval)
                 continue;
             longest = std::max(longest, span);
-            if (isServer) // in seconds since 1970 until the bars are known
+            if (isServer) // In Unix seconds; addBars() converts them to bar indexes.
                 cost.absences << ScrapeCost::Absence{.server = int(i),
                     .from = seconds(of[k - 1].time_since_epoch()),
                     .to = seconds(of[k].time_since_epoch()),
@@ -160,7 +161,8 @@ void ScrapeFold::addGaps(ScrapeCost& cost, const AllSeries& all, Time moment)
     }
 }
 
-/// A scrape counts evenly until the next one, so that bars do not jump with the moments at which they begin.
+/// Spreads each scrape evenly over the time until the next one, so that bar heights don't depend on the alignment of
+/// the bars.
 void ScrapeFold::addBars(ScrapeCost& cost, const AllSeries& all, Time moment, Time start)
 {
     const double wide = std::max(cost.interval, 0.1);
@@ -168,8 +170,8 @@ void ScrapeFold::addBars(ScrapeCost& cost, const AllSeries& all, Time moment, Ti
     for (const auto& [key, series] : all)
         first = std::min(first, series.scrapes.front()->at);
     const auto barOf = [&](Time at) { return std::floor(seconds(at - start) / wide); };
-    const double end = barOf(moment); // the bar that is not over yet is left out
-    const double begin = std::max(end - barsMax, barOf(first) + 1); // so is the one in which it began
+    const double end = barOf(moment); // Omit the unfinished last bar.
+    const double begin = std::max(end - barsMax, barOf(first) + 1); // Omit the partial first bar.
     const auto count = qsizetype(std::max(0.0, end - begin));
     cost.bar = spanOf(wide);
     cost.from = start + spanOf(begin * wide);

@@ -1,6 +1,6 @@
 #pragma once
 
-// What each Prometheus reads from the targets: a fold over the trace.
+// Collects the successful scrapes from the trace and computes their ScrapeCost.
 
 #include "base/time.h"
 #include "gui/inspector/figures/scrape_cost.h"
@@ -20,12 +20,14 @@ public:
     void add(const Event& event);
     void clear() { *this = {}; }
 
-    /// As it was known at that moment; the bars stand at whole steps since `start`.
+    /// Returns the cost as known at `moment`. Bars are aligned to multiples of their duration since `start`.
     ScrapeCost costAt(Time moment, Time start) const;
 
+    /// Returns the number of stored scrapes.
     std::size_t size() const { return m_scrapes.size(); }
 
-    /// Or three of each target by each server, where that is more: an interval shows only between two.
+    /// The number of scrapes retained is three per server and target, since measuring an interval takes at least two,
+    /// clamped to the range from capacityMin to capacityMax.
     static constexpr std::size_t scrapesMax = 4'000;
     static constexpr std::size_t scrapesOfManyMax = 40'000;
     static constexpr int barsMax = 24;
@@ -33,6 +35,7 @@ public:
 private:
     struct Scrape {
         Time at = zeroTime;
+        /// IDs from m_serverIds and m_targetIds.
         int server = 0, target = 0;
         double samples = 0, bytes = 0;
     };
@@ -40,17 +43,18 @@ private:
     /// The scrapes of one target by one server.
     struct Series {
         std::vector<const Scrape*> scrapes;
-        double interval = 0; ///< seconds, usually
+        double interval = 0; ///< The median, in seconds.
     };
-    using AllSeries = std::map<std::pair<int, int>, Series>; ///< by the server's place among the names, and target
+    /// Keyed by the server's index in name order and the target ID.
+    using AllSeries = std::map<std::pair<int, int>, Series>;
 
     AllSeries seriesUntil(Time moment) const;
     static void addLoads(ScrapeCost& cost, const AllSeries& all);
     static void addGaps(ScrapeCost& cost, const AllSeries& all, Time moment);
     static void addBars(ScrapeCost& cost, const AllSeries& all, Time moment, Time start);
 
-    std::deque<Scrape> m_scrapes; ///< in order of time; the oldest go first
-    std::map<std::string, int> m_servers, m_targets; ///< numbers by names; of targets by job and instance
+    std::deque<Scrape> m_scrapes; ///< In time order; the oldest are dropped first.
+    std::map<std::string, int> m_servers, m_targets; ///< Numeric IDs by server name, and by job and instance.
 };
 
 } // namespace halab::app

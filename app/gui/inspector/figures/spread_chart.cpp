@@ -16,7 +16,7 @@ namespace halab::app {
 
 namespace {
 
-/// A line that stands until the next point, up to `end`.
+/// Returns a step line that holds each point's value until the next point, and ends at x = `end`.
 QList<QPointF> stairs(const QList<QPointF>& points, double end)
 {
     QList<QPointF> out;
@@ -32,6 +32,7 @@ QList<QPointF> stairs(const QList<QPointF>& points, double end)
     return out;
 }
 
+/// Returns a step line that rises by one at each of `times`.
 QList<QPointF> stairsOf(const std::vector<double>& times, double end)
 {
     QList<QPointF> points;
@@ -69,7 +70,7 @@ void SpreadChart::setCurrent(int step)
     update();
 }
 
-/// For who listens: what came of it, or the step that is marked.
+/// Gives screen readers the selected step, or the summary if no step is selected.
 void SpreadChart::describe()
 {
     setAccessibleDescription(shownLine(m_current < 0 ? m_figure.summary : m_figure.table().rows[m_current].toolTip));
@@ -102,7 +103,7 @@ void SpreadChart::drawAxes(ChartContents& chart) const
         const auto number = tickText(at / unit, step);
         return at / unit < last * 0.999 ? number : number + (unit < 1 ? tr(" ms") : tr(" s"));
     };
-    // The first mark stands beside the numbers.
+    // Start below zero, so that the first marker clears the axis labels.
     chart.across = {.low = -end * 0.03, .high = end, .ticks = textsAt(times, text)};
 }
 
@@ -121,7 +122,8 @@ void SpreadChart::drawBand(ChartContents& chart) const
     chart.lines.append({.points = average, .pen = QPen(colors.accentText, 1.5, Qt::DashLine)});
 }
 
-/// What was known by the moment that is looked at; what came later, or is still missing, in other looks.
+/// Draws the measured line: solid up to the inspected moment, faded after it, and dotted while members still lack the
+/// update.
 void SpreadChart::drawSteps(ChartContents& chart) const
 {
     const auto& colors = Theme::instance().colors();
@@ -245,7 +247,7 @@ void SpreadChart::keyPressEvent(QKeyEvent* event)
             Q_EMIT opened(m_current);
         return;
     default:
-        event->ignore(); // it is the window's
+        event->ignore(); // Let the window handle it.
     }
 }
 

@@ -5,8 +5,8 @@
 
 namespace halab::app {
 
-/// How many members knew something, moment by moment, over what theory expects. The mouse or ← → go from step to step;
-/// a click or Enter goes to its moment.
+/// A step chart of how many Alertmanagers had a gossiped update over time, drawn over the expected range. The mouse or
+/// the arrow keys select a step; a click or Enter jumps to its moment.
 class SpreadChart : public LabChart {
     Q_OBJECT
 
@@ -14,10 +14,10 @@ public:
     explicit SpreadChart(QWidget* parent = nullptr);
 
     void show(const SpreadFigure& figure);
-    /// Marks a step; −1: none.
+    /// Selects a step without emitting a signal. -1 clears the selection.
     void setCurrent(int step);
     int current() const { return m_current; }
-    /// Where a step is drawn.
+    /// Returns the widget position of a step's marker.
     QPointF positionOf(int step);
 
 Q_SIGNALS:

@@ -11,15 +11,16 @@ namespace halab::app {
 
 namespace {
 
+/// Provides tr() with the translation context of this file.
 struct SpreadText {
     Q_DECLARE_TR_FUNCTIONS(SpreadFigure)
 };
 
-/// Who hears of it within this share of a gossip interval was told in one go.
+/// Receipts within this fraction of a gossip interval are merged into one step.
 constexpr double togetherShare = 0.02;
-/// A chart shows so many times what is expected at the latest, and no more.
+/// The chart omits steps later than this multiple of the longest expected time.
 constexpr double lateFactor = 3;
-constexpr int namesInRowMax = 8; ///< in a row of the table
+constexpr int namesInRowMax = 8; ///< The number of node names listed in one table row.
 
 bool isUp(const lab::NodeView& node)
 {
@@ -27,10 +28,11 @@ bool isUp(const lab::NodeView& node)
         node.state == lab::NodeState::Paused;
 }
 
+/// The Alertmanagers that have an update, and the running ones that lack it.
 struct Audience {
     std::vector<std::string> knowing, missing;
-    std::vector<std::string> forgotten; ///< of the missing: those who were there when it was made
-    QStringList newcomers; ///< among the knowing
+    std::vector<std::string> forgotten; ///< Those in `missing` that were already up when the update was created.
+    QStringList newcomers; ///< Those in `reached` that started after the update was created.
 };
 
 Audience audienceOf(const Spread& spread, const lab::Snapshot& snapshot, Time until)
@@ -54,7 +56,7 @@ Audience audienceOf(const Spread& spread, const lab::Snapshot& snapshot, Time un
     return out;
 }
 
-/// Nobody who knows it can tell this one.
+/// Returns true if the gossip links from all `reached` nodes to `node` are cut.
 bool isCutOff(const std::string& node, const std::vector<std::string>& knowing, const lab::Snapshot& snapshot)
 {
     int links = 0, cut = 0;
@@ -85,7 +87,7 @@ QString missingText(const Audience& audience, const lab::Snapshot& snapshot)
     return out.join(u' ');
 }
 
-/// "120 to 510 ms": both in the same unit.
+/// Formats a range such as "120 to 510 ms", stating a shared unit only once.
 QString betweenText(double from, double to)
 {
     const auto start = distanceText(from), end = distanceText(to);
@@ -136,7 +138,7 @@ QList<SpreadStep> stepsOf(const Spread& spread, Time until, double together)
     return steps;
 }
 
-/// "alertmanager-1" → "-1", where many names begin alike.
+/// Joins node names for a table cell, shortening the `commonPrefix`: "alertmanager-1" → "-1".
 QString namesText(const QStringList& names, const QString& common)
 {
     QStringList out;
@@ -158,7 +160,7 @@ SpreadFigure spreadFigure(const Spread& spread, const lab::Snapshot& snapshot, s
     const auto knowing = int(audience.knowing.size());
     figure.members = std::max(knowing + int(audience.missing.size()), int(spread.heard.size()));
 
-    // Whom it was meant for when it was made: the first is where it began.
+    // Estimate for the members that were up when the update was created, with its origin first.
     std::vector<GossipMember> members;
     const auto addMember = [&](const std::string& name) {
         const auto known = gossip.find(name);

@@ -1,6 +1,7 @@
 #pragma once
 
-// One spread beside what theory expects, as the page draws and says it. Pure.
+// Builds the chart data, tables and texts that compare the spread of one gossiped update with the expected times. Has
+// no side effects.
 
 #include "exercise/snapshot.h"
 #include "gui/inspector/figures/figure_table.h"
@@ -13,37 +14,37 @@
 
 namespace halab::app {
 
-/// Members that heard of it within one moment.
+/// The members that received an update at about the same time.
 struct SpreadStep {
-    int known = 0; ///< members, these included
-    double after = 0; ///< seconds since it was made
+    int known = 0; ///< How many members have the update, including these.
+    double after = 0; ///< Seconds since the update was created.
     Time at = zeroTime;
     EventId event = 0;
     QStringList nodes;
-    bool isNewcomer = false; ///< see Spread::Hearing
-    bool isAhead = false; ///< later than the moment that is looked at
+    bool isNewcomer = false; ///< These nodes started after the update was created.
+    bool isAhead = false; ///< Later than the inspected moment.
 
     bool operator==(const SpreadStep&) const = default;
 };
 
+/// Everything that the Figures page shows about the spread of one update.
 struct SpreadFigure {
     QList<SpreadStep> steps;
-    int members = 0; ///< that are there to hear of it
+    int members = 0; ///< The members that have received the update or should receive it.
     SpreadTheory theory;
-    double end = 0; ///< seconds that a chart shows; what came much later than expected lies behind it
-    QString summary; ///< "All 10 knew it after 421 ms, expected 120 to 510 ms."
-    QString rule; ///< "Each tells 3 others every 200 ms."
+    double end = 0; ///< The end of the chart's time axis, in seconds. Steps much later than expected lie beyond it.
+    QString summary; ///< For example "All 10 had it after 421 ms (expected: 120 to 510 ms)."
+    QString rule; ///< For example "Each one sends it to up to 3 others every 200 ms."
 
-    /// Who knew it, after how long, and who that was.
+    /// Returns one row per step: how many members had the update, after what time, and which received it.
     FigureTable table() const;
-    /// With whole names and plain numbers, for other programs.
+    /// Returns the steps with full names and unformatted numbers, for CSV export.
     FigureTable plainTable() const;
 };
 
-/// How the nodes gossip, by their names.
 using GossipMembers = std::map<std::string, GossipMember>;
 
-/// `snapshot` is of the moment that is looked at; `moment` is empty where that is now.
+/// Builds the figure as of `moment`, or of the present if that is std::nullopt. `snapshot` must be from the same time.
 SpreadFigure spreadFigure(const Spread& spread, const lab::Snapshot& snapshot, std::optional<Time> moment,
     const GossipMembers& gossip, SpreadTheories& theories);
 

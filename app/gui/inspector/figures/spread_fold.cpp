@@ -35,7 +35,7 @@ void SpreadFold::add(const Event& event)
     if (event.kind != kind::silenceCreated && event.kind != kind::silenceUpdated && !isEnd)
         return;
     if (isEnd && event.fieldText("by") != "api")
-        return; // its time has come: each member knows that by itself
+        return; // A silence that runs out needs no gossip.
     const auto news = isEnd                  ? Spread::News::ExpiredSilence
         : event.kind == kind::silenceCreated ? Spread::News::Silence
                                              : Spread::News::ChangedSilence;
@@ -55,7 +55,7 @@ void SpreadFold::begin(const Event& event, const std::string& key, Spread::News 
     }
 }
 
-/// A record that came by gossip is the newest of its key that the node did not have.
+/// Attributes a merged record to the newest spread with its key, unless the node has already received that one.
 void SpreadFold::hear(const Event& event, const std::string& key)
 {
     for (std::size_t i = m_spreads.size(); i-- > 0;) {

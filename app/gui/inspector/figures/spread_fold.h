@@ -1,6 +1,6 @@
 #pragma once
 
-// How silences and log entries went from Alertmanager to Alertmanager: a fold over the trace.
+// Follows the trace to record how silences and notification log entries spread between Alertmanagers.
 
 #include "host/trace.h"
 
@@ -14,21 +14,22 @@
 
 namespace halab::app {
 
-/// One piece of news, and who heard of it when.
+/// One gossiped update, and when each Alertmanager received it.
 struct Spread {
     enum class News { Silence, ChangedSilence, ExpiredSilence, LogEntry };
 
+    /// The arrival of the update at one node.
     struct Hearing {
         std::string node;
         Time at = zeroTime;
         EventId event = 0;
-        bool isNewcomer = false; ///< it was started after the news had been made, and was given them as it joined
+        bool isNewcomer = false; ///< The node started after the update was created, and received it on joining.
     };
 
-    std::uint64_t number = 0; ///< tells it from all others of the run
+    std::uint64_t number = 0; ///< Unique within a run.
     News news = News::Silence;
-    QString about; ///< a silence's matchers; the group and the receiver of a log entry
-    std::vector<Hearing> heard; ///< in order of time; the first has made it
+    QString about; ///< A silence's matchers, or a log entry's group and receiver.
+    std::vector<Hearing> heard; ///< In time order. The first is the node that created the update.
 
     Time madeAt() const { return heard.front().at; }
     bool isSilence() const { return news != News::LogEntry; }
@@ -39,7 +40,7 @@ public:
     void add(const Event& event);
     void clear() { *this = {}; }
 
-    /// In order of time; the oldest go first.
+    /// Returns the latest spreads, at most spreadsMax, oldest first.
     const std::deque<Spread>& spreads() const { return m_spreads; }
 
     static constexpr std::size_t spreadsMax = 200;
@@ -49,8 +50,8 @@ private:
     void hear(const Event& event, const std::string& key);
 
     std::deque<Spread> m_spreads;
-    std::deque<std::string> m_keys; ///< of the spreads: what a merged record is known by
-    std::map<std::string, Time> m_startedAt; ///< nodes
+    std::deque<std::string> m_keys; ///< The silence ID or log entry key of each element of m_spreads.
+    std::map<std::string, Time> m_startedAt;
     std::uint64_t m_count = 0;
 };
 

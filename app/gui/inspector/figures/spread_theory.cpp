@@ -18,18 +18,20 @@ namespace halab::app {
 namespace {
 
 constexpr int draws = 4000;
-constexpr double outside = 0.05; ///< the share of spreads that may lie beside the band
+constexpr double outside = 0.05; ///< The fraction of simulated spreads outside the expected range.
 constexpr int averagePoints = 80;
-/// What a member has to tell everybody goes round within so many intervals (memberlist/gossip.cpp).
+/// An update's origin contacts all peers within this many intervals (see memberlist/gossip.cpp).
 constexpr int roundTicksMax = 8;
 
-/// One member within one spread.
+/// The state of one member during one simulated spread.
 struct Teller {
     double nextTick = 0; ///< seconds
+    /// How often this member has transmitted the update.
     int sent = 0;
+    /// The retransmit limit.
     int sentMax = 0;
     int perTick = 0;
-    std::vector<std::size_t> others; ///< in turn: those told already stand first
+    std::vector<std::size_t> others; ///< The first contactedCount entries have been contacted.
     std::size_t told = 0;
     bool knows = false;
 };
@@ -58,7 +60,7 @@ public:
         }
     }
 
-    /// When each further member hears of it, in seconds.
+    /// Runs the simulation and returns the arrival times in seconds, in ascending order.
     const std::vector<double>& run()
     {
         m_heard.clear();
@@ -79,6 +81,7 @@ private:
         m_ticks.emplace(at + (m_random.uniform() * seconds(m_members[who].interval)), who);
     }
 
+    /// Runs one gossip interval of a member and schedules its next.
     void tick(std::size_t who, double at)
     {
         auto& teller = m_tellers[who];
@@ -96,7 +99,7 @@ private:
             m_ticks.emplace(at + seconds(m_members[who].interval), who);
     }
 
-    using Tick = std::pair<double, std::size_t>; ///< when, whose
+    using Tick = std::pair<double, std::size_t>; ///< Time in seconds, and member index.
     const std::vector<GossipMember>& m_members;
     Random& m_random;
     std::vector<Teller> m_tellers;

@@ -1,7 +1,7 @@
 #pragma once
 
-// How fast news should spread among Alertmanagers by the rules of their gossip alone: many spreads are drawn, with the
-// phases of the members' clocks and their choices by chance. Pure: the same members give the same numbers.
+// Estimates how fast an update should spread among Alertmanagers, by a Monte Carlo simulation of their gossip with
+// random timer phases and peer choices. Deterministic: the same members give the same result.
 
 #include "base/time.h"
 
@@ -16,29 +16,30 @@
 
 namespace halab::app {
 
-/// What decides how fast a member passes news on.
+/// The settings that determine how fast a member forwards updates.
 struct GossipMember {
     Duration interval{};
-    int fanOut = 0; ///< members that it tells in each interval
-    bool isInTurn = true; ///< it goes round the others; else each time it draws whom to tell
+    int fanOut = 0; ///< The number of peers contacted in each interval.
+    bool isInTurn = true; ///< Contacts all peers in turn. If false, picks peers at random in each interval.
 
     bool operator==(const GossipMember&) const = default;
 };
 
-/// As an Alertmanager reads its flags: "--cluster.gossip-interval=50ms". Where it would refuse them, its defaults.
+/// Parses Alertmanager flags such as "--cluster.gossip-interval=50ms". Returns the defaults if the flags are invalid.
 GossipMember gossipMemberOf(const std::vector<std::string>& flags);
 
+/// The expected times for an update to reach the members of a cluster.
 struct SpreadTheory {
-    /// Of all spreads, 19 of 20 reach so many members (1, 2, …) between these times, in seconds. Infinite where too
-    /// many spreads never do: who draws may forget somebody.
+    /// Element k bounds the time, in seconds, at which 95 % of simulated spreads reach k + 1 members. Infinite if too
+    /// many never do, since random selection can miss a member.
     std::vector<double> soonest, latest;
-    QList<QPointF> average; ///< members that know, by seconds
+    QList<QPointF> average; ///< The mean number of members reached (y) by time in seconds (x).
 };
 
-/// News begin at the first member.
+/// Simulates updates that originate at the first member. The result is empty for fewer than two members.
 SpreadTheory spreadTheory(const std::vector<GossipMember>& members);
 
-/// Keeps the last answers: the same members are asked for again and again.
+/// Caches recent results of estimateSpread(), since the same members are queried repeatedly.
 class SpreadTheories {
 public:
     const SpreadTheory& of(const std::vector<GossipMember>& members);

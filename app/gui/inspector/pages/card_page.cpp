@@ -17,7 +17,7 @@ namespace halab::app {
 
 namespace {
 
-/// A server that refuses may answer with a whole page.
+/// Error responses are truncated to this length, since they may be entire web pages.
 constexpr qsizetype refusalShown = 200;
 
 QString naming(const QString& text, const QString& node)
@@ -32,7 +32,7 @@ QString whyMute(const Inspected& what)
     using enum lab::NodeState;
     const auto& node = *what.view;
     const auto name = shownLine(node.name);
-    if (!whyReadOnly(*what.snapshot).isEmpty()) // somebody else's: nobody here can start it
+    if (!whyReadOnly(*what.snapshot).isEmpty()) // A watched external server cannot be started from here.
         return node.state == Stopped ? AnswerPage::tr("%1 does not answer.").arg(name) : QString();
     if (node.state == Paused)
         return AnswerPage::tr("%1 is paused, so it cannot answer. Resume it to see this page.").arg(name);
@@ -97,7 +97,7 @@ void AnswerPage::show(const Inspected& what)
     if (what.past)
         return showPast(what);
     if (const auto why = whyMute(what); !why.isEmpty()) {
-        ++m_view; // what it was asked before may come late
+        ++m_view; // Drop late responses to earlier requests.
         return say(why);
     }
     m_controller.request(

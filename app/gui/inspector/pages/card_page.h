@@ -1,7 +1,6 @@
 #pragma once
 
-// Pages of the inspector that are a list of cards: made from what the node's public API answers, or from what the trace
-// tells.
+// Inspector pages that show a list of cards, built from a node's API response or from the trace.
 
 #include "gui/kit/widgets/card.h"
 #include "gui/session/inspector_page.h"
@@ -29,14 +28,15 @@ public:
     CardList* cards() const { return m_cards; }
 
 Q_SIGNALS:
-    /// Why its notifications came, up to the one that was received at this time (RFC 3339).
+    /// Requests an explanation of the group's notifications, up to the one that arrived at `received` (RFC 3339).
     void storyWanted(const QString& group, const QString& receiver, const QString& received);
 
 protected:
-    /// In the past a card can be read and copied, and nothing else. `nothing` is said where there is no card.
+    /// Shows `cards`, or `emptyText` if there are none. For a past moment or a read-only cluster, removes all actions
+    /// except copying and explaining.
     void showCards(const Inspected& what, QList<Card> cards, const QString& nothing);
-    void say(const QString& text); ///< in the place of the cards
-    /// A button of a card was pressed.
+    void say(const QString& text); ///< Shows `text` instead of the cards.
+    /// Called when a card's button is pressed. `card` is the card's key.
     virtual void trigger(const QString& card, const QString& action);
     QVBoxLayout* column() const { return m_column; }
 
@@ -45,17 +45,18 @@ private:
     CardList* m_cards;
 };
 
-/// Why the node answers nothing now, and what helps; empty where it should answer.
+/// Returns why the node cannot respond and what to do about it, or an empty string if it should respond.
 QString whyMute(const Inspected& what);
 
-/// Cards of an answer, JSON in, values out; times in them are the lab's.
+/// Converts a JSON API response to cards, with times shown as lab time.
 using ToCards = QList<Card> (*)(const json::Value& answer, const lab::Snapshot& lab);
 
+/// A page that requests one API path from the node and shows the response as cards.
 class AnswerPage : public CardPage {
     Q_OBJECT
 
 public:
-    /// `nothing` is said where the answer holds no card; %1 is the node.
+    /// `emptyText` is shown if the response yields no cards; %1 in it is replaced by the node name.
     AnswerPage(LabAccess& controller, QByteArray target, ToCards toCards, QString nothing, QWidget* parent);
 
     void open(const Inspected& what) override;
@@ -73,9 +74,10 @@ private:
     ToCards m_toCards;
     QString m_nothing;
     QString m_node;
-    quint64 m_view = 0; ///< counts what was looked at: an answer for another node or moment is dropped
+    quint64 m_view = 0; ///< Incremented when the node or moment changes, so that stale responses are dropped.
 };
 
+/// A page whose cards are built from the trace.
 class TracePage : public CardPage {
     Q_OBJECT
 

@@ -4,7 +4,8 @@
 
 namespace halab::app {
 
-/// What an Alertmanager decided about each group of alerts, and its place among the members, by which it waits.
+/// The inspector page with an Alertmanager's decision for each alert group, and its cluster position, which determines
+/// its peer wait.
 class DecisionsPage : public CardPage {
     Q_OBJECT
 
@@ -12,7 +13,7 @@ public:
     DecisionsPage(LabAccess&, QWidget* parent);
 
     void show(const Inspected& what) override;
-    void follow(const Inspected& what) override { show(what); } // waits count down
+    void follow(const Inspected& what) override { show(what); } // Keeps the countdowns current.
 };
 
 } // namespace halab::app

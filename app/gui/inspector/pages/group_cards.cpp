@@ -24,19 +24,22 @@ using explain::GroupState;
 using explain::MemberState;
 using Mark = CardRow::Mark;
 
-/// A flush that retried for an hour has many attempts; the rows tell of the last ones.
+/// Only the latest attempts get a row, since a flush may retry for an hour.
 constexpr std::size_t attemptRowsMax = 4;
 
+/// Provides tr() with the translation context of this file.
 struct GroupText {
     Q_DECLARE_TR_FUNCTIONS(GroupCards)
 };
 
-/// What a card is about.
+/// The input for one card: a flush of one group to one integration.
 struct Way {
     const MemberState& member;
     const GroupState& group;
-    const Delivery* delivery = nullptr; ///< null: no integration has said anything yet
+    const Delivery* delivery = nullptr; ///< nullptr if the flush has not reached an integration yet.
+    /// The current time and the start of the lab.
     Time now = zeroTime, start = zeroTime;
+    /// The Alertmanager is not running.
     bool isDown = false;
 
     const Event* decision() const { return delivery && delivery->decision ? &*delivery->decision : nullptr; }
@@ -57,7 +60,8 @@ bool isMuting(const std::string& why)
         why == reason::outsideActiveTime;
 }
 
-/// The decision's own words, with ids of silences as they are shown elsewhere. In labels they stand in quotes.
+/// Returns the decision's text, with silence IDs shortened as elsewhere in the UI. UUIDs in label values are quoted and
+/// stay intact.
 QString sentence(const Event& decision)
 {
     static const QRegularExpression id(
@@ -65,7 +69,7 @@ QString sentence(const Event& decision)
     return QString::fromStdString(decision.text).replace(id, QStringLiteral("\\1…"));
 }
 
-/// What muted it, by name: a row each.
+/// Returns one row for each silence, inhibiting alert or time interval that muted the group.
 QList<CardRow> mutedRows(const Event& decision, const QString& at)
 {
     const char* key = decision.reason == reason::inhibited ? "inhibitors"
@@ -114,7 +118,7 @@ QList<CardRow> attemptRows(const Way& way)
     return rows;
 }
 
-/// A wait that counts down while it runs.
+/// Returns a row for a wait, with a countdown while it is running. Times are in seconds.
 CardRow waitRow(const QString& text, double span, double left, bool isRunning)
 {
     const bool counts = isRunning && left > 0;
@@ -133,7 +137,7 @@ CardRow positionRow(const Way& way)
         GroupText::tr("Position %1: waits %2").arg(field(*wait, "position"), spanText(span)), span, left, isRunning);
 }
 
-/// What will come of a wait that still runs; empty otherwise.
+/// Describes what will happen when the running peer wait ends. Empty if there is no such wait.
 QString outlook(const Way& way)
 {
     if (!way.delivery || !way.delivery->wait || way.decision())
@@ -152,7 +156,7 @@ QString outlook(const Way& way)
         .arg(end);
 }
 
-/// The end of the way: what was decided, or what is still to come.
+/// Returns the final rows: the decision, or the stages still to come.
 QList<CardRow> lastRows(const Way& way)
 {
     if (const auto* decision = way.decision()) {
@@ -171,6 +175,7 @@ QList<CardRow> lastRows(const Way& way)
         {Mark::Todo, GroupText::tr("Send"), {}}};
 }
 
+/// Returns a row for each stage of the notification pipeline.
 QList<CardRow> rowsOf(const Way& way)
 {
     const auto& group = way.group;
@@ -204,7 +209,7 @@ QList<CardRow> rowsOf(const Way& way)
     return rows << lastRows(way);
 }
 
-/// What was under way does not go on, and what was to come will not.
+/// Replaces the running and upcoming stages with a row saying that the node stopped.
 void breakOff(Card& card)
 {
     card.rows.removeIf([](const CardRow& row) { return row.mark == Mark::Current || row.mark == Mark::Todo; });
@@ -239,7 +244,8 @@ Card cardOf(const Way& way, const std::string& integration)
     return card;
 }
 
-/// A card an integration; where it has not decided in this flush, that of its last decision before it.
+/// Returns one card per integration. If the current flush has no decision yet, the card of the previous one precedes
+/// it.
 QList<Card> cardsOf(const Way& way)
 {
     const auto& group = way.group;

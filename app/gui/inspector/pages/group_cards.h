@@ -1,18 +1,18 @@
 #pragma once
 
-// What an Alertmanager decided about each group of alerts, and why: the trace as cards.
+// Builds cards from the trace that show what an Alertmanager decided for each alert group, and why.
 
 #include "explain/deliveries.h"
 #include "gui/kit/widgets/card.h"
 
 namespace halab::app {
 
-/// The groups of a node, the youngest first, one card an integration. While a flush is under way, its card stands below
-/// that of the last decision, which can be read until the next one falls.
-/// A node that is down has forgotten what it waited for.
+/// Returns one card per group and integration of `node`, newest group first. During a flush, the previous decision's
+/// card stays above the new one until the next decision. If `isDown`, pending waits are shown as aborted.
 QList<Card> groupCards(const explain::Deliveries& told, const QString& node, Time now, Time start, bool isDown = false);
 
-/// The notification log of a node as far as the trace tells: who logged what, and how it came here.
+/// Returns one card per entry of the node's notification log, as known from the trace: what was logged, and whether
+/// locally or by a peer.
 QList<Card> logCards(const explain::Deliveries& told, const QString& node, Time start);
 
 } // namespace halab::app

@@ -42,7 +42,7 @@ void LoadedPage::show(const Inspected& what)
     if (const auto why = whyMute(what); !why.isEmpty())
         return m_text->setPlainText(why);
     if (isPrometheus && !m_text->document()->isEmpty())
-        return; // it hardly changes, and its server is not asked for it again and again
+        return; // It rarely changes, so don't poll the server for it.
     m_lab.request(what.node, "GET", isPrometheus ? "/api/v1/status/config" : "/api/v2/status", {}, this,
         [this, isPrometheus, asked = m_view](const LabAccess::Answer& answer) {
             if (asked == m_view)

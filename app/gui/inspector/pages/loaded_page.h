@@ -8,7 +8,7 @@ namespace halab::app {
 
 class LabAccess;
 
-/// The configuration that a running server has loaded, as its API tells it: to be read.
+/// The read-only inspector page with the configuration that a running server reports through its API.
 class LoadedPage : public InspectorPage {
     Q_OBJECT
 
@@ -23,7 +23,7 @@ private:
 
     LabAccess& m_lab;
     QPlainTextEdit* m_text;
-    quint64 m_view = 0; ///< an answer for another node is dropped
+    quint64 m_view = 0; ///< Incremented when the node changes, so that stale responses are dropped.
 };
 
 } // namespace halab::app

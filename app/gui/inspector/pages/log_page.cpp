@@ -75,12 +75,12 @@ void LogPage::open(const Inspected&)
     m_follows = true;
 }
 
-/// New lines are added to the others: what somebody reads or has selected stays as it is.
+/// Appends new lines if possible, to preserve the scroll position and selection.
 void LogPage::show(const Inspected& what)
 {
     auto* bar = m_text->verticalScrollBar();
     const int before = bar->value(), width = m_text->viewport()->width();
-    const bool isOtherWidth = std::exchange(m_width, width) != width; // lines break elsewhere now
+    const bool isOtherWidth = std::exchange(m_width, width) != width; // Rewrapping moves the scroll bar.
     if (!isOtherWidth)
         m_follows = before >= bar->maximum() - 2;
     const auto known = m_lines.value(what.node);

@@ -12,7 +12,7 @@ namespace halab::app {
 
 class LabAccess;
 
-/// The log lines of a node, as its program writes them.
+/// The inspector page with a node's log output.
 class LogPage : public InspectorPage {
     Q_OBJECT
 
@@ -24,15 +24,15 @@ public:
     void add(const lab::EventBatch& events) override;
     void clear() override;
 
-    /// Kept a node.
+    /// The number of lines retained per node.
     static constexpr std::size_t linesMax = 500;
 
 private:
-    QMap<QString, std::deque<Event>> m_lines; ///< by node
+    QMap<QString, std::deque<Event>> m_lines; ///< Log events by node name.
     QPlainTextEdit* m_text;
-    EventId m_newest = 0; ///< the last line that is shown; 0 = none
-    int m_width = 0; ///< of the text, when it was shown last
-    bool m_follows = true; ///< the end was in sight then
+    EventId m_newest = 0; ///< The event ID of the last line shown; 0 if none.
+    int m_width = 0; ///< The viewport width at the last update.
+    bool m_follows = true; ///< The view is scrolled to the end and follows new lines.
 };
 
 } // namespace halab::app

@@ -22,7 +22,7 @@ namespace silence_tools {
 
 QString nameOf(const QString& path) { return shownText(QFileInfo(path).fileName()); }
 
-/// The file's text, if it is one that silences can be in.
+/// Reads the file and checks that it is a list of silences.
 Result<std::string> readFile(const QString& path)
 {
     auto text = readUserFile(path, lab::silenceFileMax);
@@ -41,7 +41,7 @@ SilenceTools::SilenceTools(LabAccess& controller, QWidget* parent)
     column->setContentsMargins(0, 0, 0, 0);
     column->setSpacing(6);
     auto* buttons = new QWidget(this);
-    auto* row = new FlowLayout(buttons, 8, 6); // with long words the last one stands below
+    auto* row = new FlowLayout(buttons, 8, 6); // Wraps if the labels are long.
     m_new = new QPushButton(tr("New silence…"), this);
     m_new->setObjectName(QStringLiteral("newSilence"));
     m_save = new QPushButton(tr("Save…"), this);

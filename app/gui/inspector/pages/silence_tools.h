@@ -9,24 +9,25 @@ namespace halab::app {
 class LabAccess;
 class WrapLabel;
 
-/// What can be done with an Alertmanager's silences as a whole: a new one, all of them into a file, and back from it.
-/// The files are those of amtool.
+/// Buttons for creating a silence on an Alertmanager, and for saving and importing all its silences in the file format
+/// of amtool.
 class SilenceTools : public QWidget {
     Q_OBJECT
 
 public:
     explicit SilenceTools(LabAccess& controller, QWidget* parent = nullptr);
 
-    void setNode(const QString& node); ///< forgets what was said about another
-    void refuse(const QString& why); ///< nothing can be done now; empty: it can
-    void refuseChanges(const QString& why); ///< they can only be saved
+    void setNode(const QString& node); ///< Selects the Alertmanager, and clears the status if it is a different one.
+    /// Disables all buttons, with `reason` as their tooltip. An empty reason enables them.
+    void refuse(const QString& why);
+    void refuseChanges(const QString& why); ///< Disables creating and importing, but not saving.
 
     void saveTo(const QString& path);
     void importFrom(const QString& path);
-    QString said() const; ///< how the last saving or importing went
+    QString said() const; ///< Returns the result message of the last save or import.
 
 Q_SIGNALS:
-    void changed(); ///< the Alertmanager has other silences now
+    void changed();
 
 private:
     void makeNew();
@@ -35,7 +36,7 @@ private:
     void say(const QString& text, bool isError = false);
 
     LabAccess& m_controller;
-    QString m_node, m_folder; ///< where the last file was
+    QString m_node, m_folder; ///< The Alertmanager's name, and the folder of the last file used.
     QPushButton* m_new = nullptr;
     QPushButton* m_save = nullptr;
     QPushButton* m_import = nullptr;

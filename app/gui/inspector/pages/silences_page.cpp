@@ -26,20 +26,20 @@ void SilencesPage::open(const Inspected& what)
 
 void SilencesPage::show(const Inspected& what)
 {
-    m_tools->refuse(what.past ? tr("Go back to live first") : whyMute(what)); // the page says it, too
+    m_tools->refuse(what.past ? tr("Go back to live first") : whyMute(what));
     if (const auto why = whyReadOnly(*what.snapshot); !why.isEmpty())
         m_tools->refuseChanges(why);
     AnswerPage::show(what);
 }
 
-/// The next lab has nodes of the same names.
+/// Resets the node, so that its status does not carry over to a node with the same name in the next lab.
 void SilencesPage::clear() { m_tools->setNode({}); }
 
 void SilencesPage::trigger(const QString& card, const QString& action)
 {
     if (action != u"expire")
         return AnswerPage::trigger(card, action);
-    Q_EMIT emptied(); // the button goes with its silence; the next one is not meant
+    Q_EMIT emptied(); // The button is about to disappear; keep the focus off the next silence's button.
     controller().request(
         node(), "DELETE", "/api/v2/silence/" + card.toUtf8(), {}, this, [this](const LabAccess::Answer& answer) {
             if (answer.status != 200)

@@ -6,7 +6,7 @@ namespace halab::app {
 
 class SilenceTools;
 
-/// An Alertmanager's silences, and what can be done with them.
+/// The inspector page that lists an Alertmanager's silences, and lets the user create, expire, save and import them.
 class SilencesPage : public AnswerPage {
     Q_OBJECT
 

@@ -15,29 +15,31 @@ class ElidedLabel;
 class NodeIcon;
 class VerbBar;
 
-/// Over the pages of the inspector: who is looked at, and what can be done to it. It is always as high, so that nothing
-/// in it moves; what there is to say besides stands in notes(), below the tabs.
+/// The header above the inspector's pages: the inspected node and its action buttons. Its height is stable so that
+/// nothing moves; additional remarks go into notes(), below the tabs.
 class InspectorHead : public QWidget {
     Q_OBJECT
 
 public:
     explicit InspectorHead(QWidget* parent = nullptr);
 
-    /// `drawnAs` is its kind in the picture. `isBrief`: only its name.
+    /// Shows a node. `drawnAs` is its kind in the topology view. If `isCompact`, shows only its name.
     void showNode(const lab::NodeView& node, lab::NodeKind drawnAs, bool isPast, bool isBrief);
-    /// No node: the cluster, or nothing yet.
+    /// Shows a title instead of a node: for the whole cluster, or if nothing is selected.
     void showTitle(const QString& title, const QString& subtitle = {});
-    /// There is no pane beside it that could make room.
+    /// Hides the widen button if there is no neighbouring pane to take space from.
     void setAlone(bool alone);
-    /// It can be closed.
+    /// Shows or hides the close button.
     void setClosable(bool isClosable);
-    /// The run is over: no verbs.
+    /// Hides the node actions, for a run that has ended.
     void setReadOnly() { m_isReadOnly = true; }
-    void showAsOf(const QString& text); ///< in the past: of when all this is; empty = now
+    void showAsOf(const QString& text); ///< Shows which past moment is displayed. Pass an empty text for the present.
+    /// Returns the widget with additional remarks, which the parent places below the tabs.
     QWidget* notes() const { return m_notes; }
 
 Q_SIGNALS:
     void menuWanted(const QPoint& globalPosition);
+    /// Emitted when the button that widens the pane is toggled.
     void wideWanted(bool wide);
     void closeWanted();
     void verbChosen(const std::string& fault);

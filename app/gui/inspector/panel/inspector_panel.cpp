@@ -26,12 +26,13 @@ namespace halab::app {
 namespace {
 
 constexpr int refreshIntervalMs = 800;
-/// After news about this node, so that a silence shows at once.
+/// The refresh delay after an event of the inspected node. It is short, so that a new silence appears at once.
 constexpr int refreshSoonMs = 120;
-/// In letters. In a lower pane an editor needs the room of the node's state and verbs; it has its own *Restart*.
+/// The pane height, in character sizes, below which an editor page hides the node's state and actions. That page has
+/// its own Restart button.
 constexpr int wholeHeadFrom = 40;
 
-/// In a small window a chart or a file would have little room.
+/// Wraps `page` in a scroll area, so that a chart or an editor stays usable in a small window.
 QWidget* scrolled(QWidget* page, QWidget* parent)
 {
     auto* area = new QScrollArea(parent);
@@ -58,7 +59,7 @@ InspectorPanel::InspectorPanel(LabAccess& controller, QWidget* parent)
     auto* column = new QVBoxLayout(this);
     column->setContentsMargins(0, 0, 0, 0);
     column->setSpacing(0);
-    m_head->setSizePolicy(QSizePolicy::Preferred, QSizePolicy::Fixed); // a low window takes from the page
+    m_head->setSizePolicy(QSizePolicy::Preferred, QSizePolicy::Fixed); // In a short window, only the page shrinks.
     column->addWidget(m_head);
     auto* tabRow = new QHBoxLayout;
     tabRow->setContentsMargins(16, 0, 16, 0);
@@ -94,7 +95,8 @@ void InspectorPanel::makePages()
     for (const auto& entry : inspectorPages()) {
         auto* view = entry.make(m_controller, m_stack);
         auto* place = entry.isLarge ? scrolled(view, m_stack) : view;
-        place->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Ignored); // the room is not that of the largest page
+        // Keep the largest page from dictating the panel's size.
+        place->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Ignored);
         m_stack->addWidget(place);
         m_pages.push_back({.entry = &entry, .view = view, .place = place});
         connect(view, &InspectorPage::changed, this, &InspectorPanel::refreshSoon);
@@ -111,7 +113,7 @@ void InspectorPanel::setAlone(bool alone) { m_head->setAlone(alone); }
 
 void InspectorPanel::setClosable(bool isClosable) { m_head->setClosable(isClosable); }
 
-/// What nobody sees is not kept fresh, and was not opened.
+/// Catches up, since a hidden panel is not refreshed and its page does not count as opened.
 void InspectorPanel::showEvent(QShowEvent* event)
 {
     QFrame::showEvent(event);
@@ -198,7 +200,7 @@ void InspectorPanel::setNode(const QString& node)
 {
     if (node == m_node)
         return;
-    if (showsApp()) { // its only page was nobody's choice, so the next node does not begin with it
+    if (showsApp()) { // The user did not choose an app's only page, so don't carry it over to the next node.
         const QSignalBlocker quiet(m_tabs);
         m_tabs->setTabs({});
     }
@@ -206,7 +208,6 @@ void InspectorPanel::setNode(const QString& node)
     showSubject();
 }
 
-/// The node, or the cluster, with the page of it that was looked at last.
 void InspectorPanel::showSubject()
 {
     m_page = nullptr;
@@ -252,17 +253,17 @@ void InspectorPanel::showHeader()
                       : m_head->showTitle(tr("Inspector"));
     const auto* node = view();
     if (!node)
-        return; // a guest that has gone
+        return; // A guest node that has left.
     auto shown = *node;
     const bool isEditor = m_page && m_page->entry->isEditor;
     if (isEditor)
-        shown.addressNote.clear(); // it would take a line from the file
+        shown.addressNote.clear(); // Leave that line to the editor.
     m_head->showNode(shown, *subject(), m_past != nullptr, isEditor && height() < wholeHeadFrom * Theme::letter());
     const auto& guide = m_snapshot->guide;
     const auto text = guide.currentStep >= 0 && guide.currentStep < int(guide.steps.size())
         ? QString::fromStdString(guide.steps[std::size_t(guide.currentStep)].text)
         : QString();
-    QString named; // by the step: “Open *Configuration*”
+    QString named; // The page that the step's text names, as in “Open *Configuration*”.
     for (const auto& entry : inspectorPages()) {
         if (named.isEmpty() && isPageOf(entry, subject()) && text.contains(u'*' + entry.title + u'*'))
             named = entry.id;
@@ -312,7 +313,7 @@ void InspectorPanel::showPast(const PastMomentPtr& moment)
         noteOpened();
 }
 
-/// An exercise may wait for it; what is looked at in the past does not count.
+/// Reports the visible page to the lab, since an exercise may wait for it. Viewing a past moment does not count.
 void InspectorPanel::noteOpened()
 {
     if (m_page && !m_past && isVisible())
@@ -352,7 +353,7 @@ void InspectorPanel::refresh()
     if (!isVisible() || !m_page || (!view() && !m_node.isEmpty()))
         return;
     if (m_past)
-        m_refresh.stop(); // it does not change any more
+        m_refresh.stop(); // The past does not change.
     else
         m_refresh.start(refreshIntervalMs);
     if (m_past && !m_page->entry->notInPast.isEmpty())

@@ -1,7 +1,7 @@
 #pragma once
 
-// One node from near, or the cluster as a whole: what the public HTTP APIs say, what the trace tells of decisions,
-// files and logs. Has a tab for each page of page_table.cpp, and keeps the one fresh that is looked at.
+// The pane that inspects one node or the whole cluster: API data, decisions from the trace, configuration and logs. It
+// has a tab for each applicable page in page_table.cpp, and refreshes the visible one.
 
 #include "cluster/nodes/faults.h"
 #include "gui/inspector/panel/page_table.h"
@@ -31,36 +31,40 @@ class InspectorPanel : public QFrame {
 public:
     explicit InspectorPanel(LabAccess& controller, QWidget* parent = nullptr);
 
-    /// Empty: the cluster itself.
+    /// Selects the node to inspect. An empty name selects the whole cluster.
     void setNode(const QString& node);
     QString node() const { return m_node; }
     void showSnapshot(const lab::SnapshotPtr& snapshot);
     void addEvents(const lab::EventBatch& events);
-    /// Shows a moment of the past, in which nothing can be done; null: the newest snapshot again.
+    /// Shows a past moment, read-only. nullptr returns to the latest snapshot.
     void showPast(const PastMomentPtr& moment);
-    /// The page on which the node tells of an event, where it has one.
+    /// Switches to the page with details about `event`, if the inspected node has one.
     void showPageOf(const Event& event);
     void clear();
-    void showNothing(); ///< no lab runs, and it says so
+    void showNothing(); ///< Clears the panel and shows that no lab is running.
+    /// Hides the charts on all pages, leaving their tables.
     void showTablesAlone(bool alone);
-    /// It has the whole window: there is nobody who could give it more room.
+    /// Hides the widen button if the panel fills the window.
     void setAlone(bool alone);
-    /// It stands there only while somebody wants to see a node.
+    /// Shows a close button, for layouts in which the panel opens on demand.
     void setClosable(bool isClosable);
-    /// Of a run that is over: nothing is offered that could be done to a node.
+    /// Hides the node actions, for a run that has ended.
     void setReadOnly();
     TabStrip* tabs() const { return m_tabs; }
-    CardList* cards() const; ///< of the page that is shown; null where it has none
+    CardList* cards() const; ///< Returns the current page's card list, or nullptr if it has none.
     QueryPage* expression() const;
     ConfigurationPage* configuration() const;
 
 Q_SIGNALS:
     void menuWanted(const QString& node, const QPoint& globalPosition);
-    void commandWanted(const halab::lab::LabCommand& command); ///< a verb on the node
+    /// Emitted when a node action, such as Stop, is clicked.
+    void commandWanted(const halab::lab::LabCommand& command);
+    /// Asks all views to jump to a past moment.
     void momentWanted(Time at, EventId event);
+    /// Asks the topology view to show these labels on its nodes.
     void marksWanted(const halab::app::NodeMarks& marks);
-    void wideWanted(bool wide); ///< more room, at the cost of the panes beside
-    void tallWanted(bool tall); ///< the whole height of the window, while an editor is open
+    void wideWanted(bool wide); ///< Asks for more width, at the expense of the neighbouring panes.
+    void tallWanted(bool tall); ///< Asks for the full window height while an editor page is open.
     void closeWanted();
 
 protected:
@@ -71,28 +75,33 @@ private:
     struct Page {
         const PageEntry* entry;
         InspectorPage* view;
-        QWidget* place; ///< in the stack: the view, or what scrolls it
+        QWidget* place; ///< The widget in the stack: `nodeView` or its scroll area.
     };
 
     void makePages();
+    /// Rebuilds the tabs for the inspected node or cluster, and opens the page last viewed for its kind.
     void showSubject();
     void showPage(const QString& id);
     void showHeader();
     void refresh();
     void refreshSoon();
     void noteOpened();
-    void say(const QString& text); ///< in the place of a page
+    void say(const QString& text); ///< Shows `text` instead of a page.
+    /// Returns the inspected node in the displayed snapshot, or nullptr.
     const lab::NodeView* view() const;
+    /// Returns true if the node is an app: a receiver that is only scraped.
     bool showsApp() const;
-    Subject subject() const; ///< an app is a target, as in the picture
+    /// Returns the kind of the inspected node. An app counts as a target, as in the topology view.
+    Subject subject() const;
     Inspected inspected() const;
 
     LabAccess& m_controller;
     QString m_node;
     std::vector<Page> m_pages;
-    const Page* m_page = nullptr; ///< that is chosen
-    QMap<Subject, QString> m_lastPage; ///< that was looked at
-    lab::SnapshotPtr m_snapshot; ///< the newest
+    const Page* m_page = nullptr;
+    QMap<Subject, QString> m_lastPage; ///< The ID of the page last viewed for each kind of subject.
+    lab::SnapshotPtr m_snapshot; ///< The latest snapshot.
+    /// The past moment being shown; nullptr for the present.
     PastMomentPtr m_past;
     explain::Deliveries m_deliveries;
     QTimer m_refresh;

@@ -48,7 +48,7 @@ VerbBar::VerbBar(QWidget* parent)
     : QWidget(parent)
 {
     constexpr int gap = 6;
-    new FlowLayout(this, gap, gap); // with long words the last ones stand below
+    new FlowLayout(this, gap, gap); // Wraps if the labels are long.
     addSlot("stop", "start");
     addSlot("kill", {});
     addSlot("pause", "resume");
@@ -98,7 +98,8 @@ void VerbBar::setPast(bool isPast)
         arrange();
 }
 
-/// What had the keyboard hands it to the menu when it turns into another verb: the next press would mean that one.
+/// Moves the focus to the menu button if the focused button changes its action, so that a second key press cannot
+/// trigger that by accident.
 void VerbBar::arrange()
 {
     for (auto& slot : m_slots) {
@@ -114,7 +115,7 @@ void VerbBar::arrange()
     }
 }
 
-/// As wide as the longer of its two verbs, so that its neighbours stand still.
+/// Makes each button wide enough for both of its labels, so that its neighbours don't move.
 void VerbBar::fitWidths()
 {
     for (const auto& slot : m_slots) {

@@ -1,6 +1,6 @@
 #pragma once
 
-// What can be done to a node, as buttons where it is inspected; its menu has the same words and more.
+// The inspector's buttons for common node actions. The node's menu has the same actions and more.
 
 #include "cluster/nodes/faults.h"
 #include "gui/kit/theme/shapes.h"
@@ -14,11 +14,11 @@ class QToolButton;
 
 namespace halab::app {
 
-/// By its word, which is one of the table.
+/// Returns the icon of a fault. `fault` must be the name of an entry in the fault table.
 Symbol faultSymbol(std::string_view fault);
 
-/// Stop, Kill, Pause, Restart, and "…" with all of them. Each has its place, whatever the node does: a click never
-/// meets another verb than the one that stood there, and Start takes the place of Stop.
+/// The buttons Stop, Kill, Pause and Restart, and "…" for the full menu. They keep their positions in every node state,
+/// so that a click never hits an unrelated action. Start replaces Stop, and Resume replaces Pause.
 class VerbBar : public QWidget {
     Q_OBJECT
 
@@ -26,7 +26,7 @@ public:
     explicit VerbBar(QWidget* parent = nullptr);
 
     void show(const QString& node, lab::NodeState state);
-    /// In the past the buttons are grey and say why.
+    /// Disables the buttons, with an explanatory tooltip, while a past moment is shown.
     void setPast(bool isPast);
 
 Q_SIGNALS:
@@ -34,10 +34,11 @@ Q_SIGNALS:
     void menuWanted(const QPoint& globalPosition);
 
 private:
+    /// One button and the one or two actions that it can perform.
     struct Slot {
         QPushButton* button;
         const lab::Fault* usual;
-        const lab::Fault* instead; ///< while the usual one makes no sense; null = none
+        const lab::Fault* instead; ///< Replaces `primary` whenever the node's state allows it; may be nullptr.
         const lab::Fault* now;
     };
 

@@ -26,6 +26,7 @@ namespace halab::app {
 
 namespace {
 
+/// Provides tr() with the translation context of this file.
 struct PageText {
     Q_DECLARE_TR_FUNCTIONS(InspectorPages)
 };
@@ -35,7 +36,7 @@ template <class Page> InspectorPage* makePage(LabAccess& controller, QWidget* pa
     return new Page(controller, parent);
 }
 
-/// A page of what a node's API answers. `%1` is the node.
+/// Returns a factory for a page that shows an API response. %1 in `emptyText` is the node name.
 auto answers(const char* target, ToCards toCards, const QString& nothing)
 {
     return [=](LabAccess& controller, QWidget* parent) -> InspectorPage* {
@@ -43,7 +44,7 @@ auto answers(const char* target, ToCards toCards, const QString& nothing)
     };
 }
 
-/// A page of what the trace tells.
+/// Returns a factory for a page whose cards come from the trace.
 auto tells(QList<Card> (*cards)(const Inspected&), const QString& nothing)
 {
     return [=](LabAccess&, QWidget* parent) -> InspectorPage* { return new TracePage(cards, nothing, parent); };

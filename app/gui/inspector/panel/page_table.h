@@ -1,7 +1,7 @@
 #pragma once
 
-// The pages of the inspector. One more is an entry in page_table.cpp; tabs, the way from an event to its page, and what
-// an exercise calls "opened" walk over the table.
+// The table of inspector pages. To add a page, add an entry in page_table.cpp. The tabs, the mapping from events to
+// pages, and the "opened" checks of exercises all use this table.
 
 #include "exercise/cluster_view.h"
 #include "host/trace.h"
@@ -21,37 +21,38 @@ namespace halab::app {
 class InspectorPage;
 class LabAccess;
 
-/// A kind of node, or the cluster itself.
+/// What is inspected: a kind of node, or std::nullopt for the whole cluster.
 using Subject = std::optional<lab::NodeKind>;
 constexpr Subject theCluster = std::nullopt;
 
 struct PageEntry {
-    QString id; ///< an exercise may wait until "alertmanager-1/silences" is opened
-    QString title; ///< on the tab
-    QString about; ///< one sentence, for who wonders
-    std::vector<Subject> of; ///< what has such a page
-    /// The events that it tells more of, by how their kind begins; the longest that fits counts. Gossip is named by
-    /// what it carries: "gossip.silence".
+    QString id; ///< Exercises refer to it, for example to wait until "alertmanager-1/silences" is opened.
+    QString title; ///< The tab's label.
+    QString about; ///< One sentence for the tab's tooltip.
+    std::vector<Subject> of; ///< The subjects that have this page.
+    /// Prefixes of the event kinds that this page has details about. The longest match wins. Gossip events are named by
+    /// their payload: "gossip.silence".
     std::vector<std::string_view> events;
     std::function<InspectorPage*(LabAccess&, QWidget* parent)> make;
-    int (*count)(const lab::NodeView&) = nullptr; ///< a number beside the title, where it is not 0
-    bool isLarge = false; ///< a chart or an editor: scrolls as a whole, and has the room of the verbs in a low window
-    /// It edits files and flags. It gets the whole height of the window. An app does not have it: that is a receiver
-    /// which is only scraped, so its flags would change nothing.
+    /// Optional. Returns a number to show after the title, unless it is 0.
+    int (*count)(const lab::NodeView&) = nullptr;
+    bool isLarge = false; ///< The page, a chart or an editor, is wrapped in a scroll area.
+    /// The page edits files and flags, and gets the full window height. It is hidden for apps (receivers that are only
+    /// scraped), whose flags would have no effect.
     bool isEditor = false;
-    QString notInPast = {}; ///< why there is nothing to see of a moment that is over; empty: there is
+    QString notInPast = {}; ///< Shown instead of the page for a past moment. Empty if the page can show the past.
     enum class Where {
         Anywhere,
-        Lab, ///< it changes something, or tells what only a lab knows
-        Elsewhere, ///< of running servers that are only watched
+        Lab, ///< The page makes changes, or needs data that only a lab has.
+        Elsewhere, ///< Only for external servers that are being watched.
     };
     Where where = Where::Anywhere;
 };
 
-/// In the order of the tabs.
+/// Returns all pages in tab order.
 const std::vector<PageEntry>& inspectorPages();
 bool isPageOf(const PageEntry& page, const Subject& subject);
-/// The page on which a subject tells more of what an event is about; null where it has none.
+/// Returns the subject's page with details about `event`, or nullptr if there is none.
 const PageEntry* pageOfEvent(const Event& event, const Subject& subject);
 
 } // namespace halab::app

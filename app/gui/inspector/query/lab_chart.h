@@ -1,7 +1,7 @@
 #pragma once
 
-// A chart in the window's look. Many changes at once are drawn once; what stands still is kept as a picture, and what
-// follows the mouse or the keyboard is painted over it.
+// The base class of themed chart widgets. Changes are batched into one redraw, the chart is cached in a pixmap, and
+// hover and selection effects are painted over it.
 
 #include "gui/kit/charts/chart_drawing.h"
 
@@ -21,30 +21,30 @@ public:
     explicit LabChart(QWidget* parent = nullptr);
     ~LabChart() override;
 
-    /// Another one than that of the platform.
+    /// Replaces the platform's default renderer.
     void setDrawing(std::unique_ptr<ChartDrawing> drawing);
 
     QSize minimumSizeHint() const override;
     QSize sizeHint() const override;
 
 protected:
-    /// Series, ranges and ticks, as they are to be shown now.
+    /// Fills `chart` with the current series, axis ranges and ticks.
     virtual void draw(ChartContents& chart) = 0;
-    /// Over the chart, with each painting.
+    /// Paints over the cached chart. Called on every paint event.
     virtual void paintOver(QPainter&) { }
 
-    /// It shows what is old.
+    /// Marks the chart as stale and schedules a repaint.
     void invalidate();
-    /// Draws what has changed; before anything is measured.
+    /// Rebuilds the chart if it is stale. Call it before using the chart's geometry.
     void settle();
 
     QRectF plotArea() const { return m_drawing->plotArea(); }
-    /// Where a value is drawn, and what is drawn there.
+    /// Converts data coordinates to widget coordinates.
     QPointF placeOf(const QPointF& value) const;
     QPointF valueOf(const QPointF& place) const;
 
     static QList<ChartTick> textsAt(const QList<double>& ticks, const std::function<QString(double)>& text);
-    /// A text in a box beside `at`, within the chart.
+    /// Paints `text` in a box next to `at`, kept within the chart's width.
     void paintNote(QPainter& painter, const QPointF& at, const QString& text, const QColor& frame) const;
 
     void paintEvent(QPaintEvent* event) override;
@@ -54,8 +54,8 @@ protected:
 
 private:
     std::unique_ptr<ChartDrawing> m_drawing;
-    ChartAxis m_across, m_up; ///< as drawn last
-    QPixmap m_base; ///< all but what is painted over it
+    ChartAxis m_across, m_up; ///< As of the last rebuild.
+    QPixmap m_base; ///< The chart without the overlay.
     bool m_isStale = false;
 };
 
