@@ -29,7 +29,7 @@ void EdgeTab::paintEvent(QPaintEvent*)
     const int letter = Theme::letter();
     const QRectF arrow((width() - letter) / 2.0, letter, letter, letter);
     painter.save();
-    if (isChecked()) { // opened: it points to where the pane goes
+    if (isChecked()) { // while open, the arrow points in the direction of closing
         painter.translate(arrow.center());
         painter.rotate(180);
         painter.translate(-arrow.center());

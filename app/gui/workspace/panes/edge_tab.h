@@ -4,7 +4,7 @@
 
 namespace halab::app {
 
-/// A tab at the right edge of the picture, its text turned: behind it waits a pane that has no room.
+/// A vertical tab at the right edge of the topology view. It opens a pane that is collapsed for lack of space.
 class EdgeTab : public QToolButton {
     Q_OBJECT
 

@@ -125,13 +125,14 @@ void HistoryPanel::arrange()
     m_tabs->setVisible(m_look == Look::Panel);
     m_fold->setVisible(m_look == Look::Panel);
     m_stack->setVisible(hasPage);
-    // Between other panes it is their border; alone the time line stays at the foot of the window, as in all its tabs.
+    // Between other panes, the timeline separates them. With a single page it stays at the bottom, as on the window's
+    // other tabs.
     if (const int place = m_look == Look::Page ? m_column->count() - 1 : 0;
         m_timeLine && m_column->indexOf(m_timeLine) != place) {
         m_column->removeWidget(m_timeLine);
         m_column->insertWidget(place, m_timeLine);
     }
-    // Without a page it is as high as the time line and the tabs, whatever the splitter would give.
+    // Without a page, fix the height to that of the timeline and the tabs, regardless of the splitter.
     setSizePolicy(QSizePolicy::Preferred, hasPage ? QSizePolicy::Preferred : QSizePolicy::Fixed);
     showCurrent();
 }

@@ -12,22 +12,23 @@ namespace halab::app {
 
 class TabStrip;
 
-/// What has happened, below picture and inspector: the time line, and under it pages behind tabs (the events, …).
-/// A double click on the tabs folds the pages away; the time line stays.
+/// The panel below the topology view and the inspector that shows the run's history: the timeline, and tabbed pages
+/// such as the events. Double-clicking the tabs collapses the pages; the timeline stays visible.
 class HistoryPanel : public QFrame {
     Q_OBJECT
 
 public:
     explicit HistoryPanel(QWidget* parent = nullptr);
 
-    /// Stands above the tabs, as high as it wants to be.
+    /// Places `timeLine` above the tabs at its preferred height, and takes ownership.
     void setTimeLine(QWidget* timeLine);
     QWidget* timeLine() const { return m_timeLine; }
-    /// `tools` belong to the page and stand beside the tabs while it is shown; may be null. The panel owns both.
+    /// Adds a tab. `tools`, which may be nullptr, appears beside the tabs while the page is current. Takes ownership of
+    /// both widgets.
     void addPage(const QString& id, const QString& title, QWidget* page, QWidget* tools = nullptr);
-    /// "Events" → "Events 31".
+    /// Changes a tab's title, for example from "Events" to "Events 31".
     void setTitle(const QString& id, const QString& title);
-    /// Unfolds the panel where that is needed.
+    /// Switches to a page, and expands the panel if it is collapsed.
     void showPage(const QString& id);
     QString currentPage() const;
 
@@ -43,9 +44,9 @@ public:
     const QList<Page>& pages() const { return m_pages; }
 
     enum class Look {
-        Panel, ///< the time line, and the pages behind its tabs
-        TimeLine, ///< under another pane, in a small window
-        Page, ///< alone, in a small window: tabs of the window lead to its pages
+        Panel, ///< The timeline, the tabs and the current page.
+        TimeLine, ///< Only the timeline, below another pane in a small window.
+        Page, ///< The current page and the timeline, in a small window whose own tabs switch the pages.
     };
     void setLook(Look look);
     Look look() const { return m_look; }
@@ -73,7 +74,8 @@ private:
     QStackedWidget* m_stack = nullptr;
     Look m_look = Look::Panel;
     bool m_isFolded = false;
-    bool m_unfoldedByClick = false; ///< the first half of a double click
+    /// The last click expanded the panel, so completing a double click must not collapse it again.
+    bool m_unfoldedByClick = false;
 };
 
 } // namespace halab::app

@@ -21,20 +21,21 @@ namespace halab::app {
 
 namespace {
 
-// Widths and heights in letters.
+// Widths and heights in em (the font height). The first three are the window widths below which more panes collapse.
 constexpr double allFrom = 92, pictureFrom = 70, guideFrom = 44;
 constexpr double guideUsual = 24.3, guideMin = 19.3;
 constexpr double inspectorUsual = 26.5, inspectorMin = 21;
 constexpr double historyUsual = 17, historyMin = 8;
 constexpr double pictureMin = 20, nodeHeightMin = 21;
-// Of the calm view, whose guide has a foot of three buttons, and whose inspector one of five.
+// The calm view needs wider panes: its guide has a footer with three buttons, and its inspector one with five.
 constexpr double calmGuideUsual = 27.5, calmGuideMin = 22, calmInspectorMin = 26, calmPictureMin = 28;
 constexpr double storyUsual = 17, storyMin = 6, storyAndNodeFrom = 50;
-constexpr double lowerPaneMin = 40; ///< the width of the history or the story, beside a tall inspector
+constexpr double lowerPaneMin = 40; ///< Minimum width of the history or story beside a tall inspector.
 constexpr double sizeMax = 200;
-/// Of a wide inspector, in the whole width; of the history, at most, in the whole height.
+/// Fractions of the window: the width of a wide inspector, and the maximum heights of the history and the story.
 constexpr double wideShare = 0.6, historyShare = 0.42, storyShare = 0.27;
 
+/// Returns a pane's saved size in em, or `defaultSize` if it is missing or out of range.
 double keptSize(const char* pane, double usual)
 {
     const double size = QSettings().value(QStringLiteral("panes/") + QLatin1String(pane), usual).toDouble();
@@ -51,7 +52,7 @@ QSplitter* makeSplitter(Qt::Orientation orientation, QWidget* parent)
 
 int pixels(double letters) { return qRound(letters * Theme::letter()); }
 
-/// The keyboard is in a field that takes letters: all of Qt's have this property.
+/// Returns true if an editable text field has the focus. All of Qt's text fields have a readOnly property.
 bool isTyping()
 {
     const auto* focus = QApplication::focusWidget();
@@ -139,7 +140,7 @@ LabPanes::Fold LabPanes::foldFor(double letters)
                                  : Fold::Everything;
 }
 
-/// In the calm view the inspector always has its place beside the picture.
+/// The calm view never uses the edge tab: its inspector opens beside the topology instead.
 LabPanes::Fold LabPanes::wantedFold() const
 {
     const auto fold = isEmbedded() ? Fold::Pages : foldFor(double(width()) / Theme::letter());
@@ -148,7 +149,7 @@ LabPanes::Fold LabPanes::wantedFold() const
 
 bool LabPanes::isRoomy() const
 {
-    const bool isTaken = m_isWide && !m_inspector->isHidden(); // a closed one gives the room back
+    const bool isTaken = m_isWide && !m_inspector->isHidden(); // a closed inspector takes no space
     return !isTaken && m_fold == Fold::Nothing && foldFor(double(width()) / Theme::letter()) == Fold::Nothing;
 }
 
@@ -245,7 +246,7 @@ void LabPanes::fillTabs()
         ids << tab.id;
     if (std::exchange(m_tabIds, ids) != ids)
         return m_tabs->setTabs(tabs);
-    for (const auto& tab : tabs) // a tab that stays keeps the focus
+    for (const auto& tab : tabs) // only update the titles, so that the focused tab isn't recreated
         m_tabs->setTitle(tab.id, tab.title);
 }
 
@@ -254,7 +255,7 @@ bool LabPanes::showPage(const QString& id)
     if (id != u"guide" && id != u"picture" && id != u"node" && !isHistory(id))
         return false;
     if (id == u"guide" && isStacked())
-        return showPage(QStringLiteral("picture")); // it stands below that
+        return showPage(QStringLiteral("picture")); // the guide is below the topology
     if (m_isCalm && isHistory(id))
         Q_EMIT detailsWanted();
     if (m_isCalm && id == u"node")
@@ -280,7 +281,7 @@ void LabPanes::heightenInspector(bool tall)
         arrange();
 }
 
-/// In the other folds it has the height anyway.
+/// At the other collapse levels the inspector has the full height anyway.
 bool LabPanes::isTall() const { return m_wantsTall && m_fold == Fold::Nothing && !m_inspector->isHidden(); }
 
 bool LabPanes::hasRoomBelow() const
@@ -288,7 +289,8 @@ bool LabPanes::hasRoomBelow() const
     return !isTall() || width() - guideWidth() - inspectorWidth() >= pixels(lowerPaneMin);
 }
 
-/// They move, not the inspector: it keeps its place and the keyboard.
+/// Moves the history and story to the right splitter. The inspector isn't reparented, so it keeps its position and the
+/// focus.
 void LabPanes::placeLowerPanes()
 {
     for (auto* pane : {static_cast<QWidget*>(m_history), m_story}) {
@@ -340,7 +342,7 @@ bool LabPanes::showsPicture() const
     return m_picture->isVisibleTo(this) && !(m_fold == Fold::Inspector && m_edge->isChecked());
 }
 
-/// A low window has no room for both the story and a node.
+/// Returns true if the story should be visible. A short window cannot fit both the story and an open node.
 bool LabPanes::hasStory() const
 {
     if (!m_isCalm || !m_story || !hasRoomBelow())
@@ -363,7 +365,7 @@ QString LabPanes::pageWith(const QWidget* widget) const
     return m_history->isAncestorOf(widget) ? m_history->currentPage() : QString();
 }
 
-/// What had the focus keeps it: its pane is the one that stays in sight.
+/// Keeps the focused widget's pane visible, and restores the focus afterwards.
 void LabPanes::setFold(Fold fold)
 {
     if (fold == m_fold)
@@ -372,7 +374,7 @@ void LabPanes::setFold(Fold fold)
     const auto page = pageWith(focus);
     m_fold = fold;
     if (fold == Fold::Inspector) {
-        m_inspector->setParent(this); // over the others
+        m_inspector->setParent(this); // overlay the other panes
     } else if (m_inspector->parentWidget() == this) {
         m_middle->insertWidget(1, m_inspector);
     }
@@ -382,12 +384,12 @@ void LabPanes::setFold(Fold fold)
         place->insertWidget(0, m_tabRow);
     fillTabs();
     if (fold == Fold::Everything && page.isEmpty())
-        m_tabs->setCurrent(QStringLiteral("guide")); // who sees one page begins with what to do
+        m_tabs->setCurrent(QStringLiteral("guide")); // with a single pane, start with the instructions
     else if (m_tabs->button(page))
         m_tabs->setCurrent(page);
     m_edge->setChecked(page == u"node");
     showPanes();
-    if (!page.isEmpty()) // a tab, which is in no page, may be gone by now
+    if (!page.isEmpty()) // otherwise `focus` may be a tab that has just been deleted
         focus->setFocus(Qt::OtherFocusReason);
     Q_EMIT foldChanged();
 }
@@ -421,15 +423,15 @@ void LabPanes::resizeEvent(QResizeEvent* event)
     isEmbedded() ? showPanes() : arrange();
 }
 
-/// What is hidden does not lay out its children, and they would keep sizes of another width.
+/// A hidden widget doesn't lay out its children, so their sizes may be stale.
 void LabPanes::showEvent(QShowEvent* event)
 {
     QWidget::showEvent(event);
     arrange();
 }
 
-/// Esc closes the inspector that lies over the picture, or that opened beside it. Not for somebody who writes: they
-/// want to be rid of an offer, and in the picture the next letters would stop a node.
+/// Esc closes an inspector that overlays the topology or opened beside it. It doesn't while the user is typing: Esc is
+/// then meant to dismiss a completion, and further keys would reach the topology, where they could stop a node.
 void LabPanes::keyPressEvent(QKeyEvent* event)
 {
     if (event->key() != Qt::Key_Escape || isTyping())
@@ -445,8 +447,8 @@ void LabPanes::keyPressEvent(QKeyEvent* event)
 void LabPanes::arrange()
 {
     if (const auto fold = wantedFold(); fold != m_fold)
-        return setFold(fold); // and from there here again
-    // In a very low window a node needs the room of the time line, which the picture keeps.
+        return setFold(fold); // calls this function again
+    // In a very short window, only the topology tab keeps the timeline; the inspector needs the space.
     const bool hasTimeLine =
         m_history->timeLine() && (m_tabs->current() == u"picture" || height() >= pixels(nodeHeightMin));
     const auto edges = m_tabRow->layout()->contentsMargins();
@@ -474,7 +476,7 @@ void LabPanes::arrange()
 
 bool LabPanes::isStacked() const
 {
-    constexpr double besideFrom = 46; // letters
+    constexpr double besideFrom = 46; // in em
     return isEmbedded() && width() < pixels(besideFrom);
 }
 
@@ -508,7 +510,7 @@ int LabPanes::inspectorWidth() const
 
 int LabPanes::leastInspector() const { return pixels(m_isCalm ? calmInspectorMin : inspectorMin); }
 
-/// The fields and signs of the guide do not shrink with the letters.
+/// The guide's fields and icons don't shrink with the font.
 int LabPanes::leastGuide() const
 {
     constexpr int ofItsFields = 214;
@@ -528,7 +530,8 @@ int LabPanes::storyHeight() const
     return std::min(pixels(std::max(m_storyLetters, storyMin)), int(height() * storyShare));
 }
 
-/// Over the picture, beside the tab that opened it, and down to the end of the page: a low window has no room to lose.
+/// Positions the floating inspector over the topology, next to the edge tab. It extends to the bottom to make the most
+/// of a short window.
 void LabPanes::placeInspector()
 {
     if (m_fold != Fold::Inspector)
@@ -541,7 +544,8 @@ void LabPanes::placeInspector()
 
 int LabPanes::timeLineHeight() const { return m_history->timeLine() ? m_history->timeLine()->sizeHint().height() : 0; }
 
-/// While the inspector is wide or something is folded, sizes are not what they should be the next time.
+/// Called when the user moves a splitter. Temporary sizes, caused by a wide inspector or collapsed panes, are not
+/// saved.
 void LabPanes::keepSizes()
 {
     if (sender() == m_columns && isRoomy())
@@ -556,7 +560,7 @@ void LabPanes::keepSizes()
     placeInspector();
 }
 
-/// After somebody has moved a border.
+/// Converts `size` from pixels to em, and stores it in `sizeEm` and in the settings.
 void LabPanes::keep(const char* pane, double& letters, int size)
 {
     letters = double(size) / Theme::letter();

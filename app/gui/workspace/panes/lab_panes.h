@@ -11,70 +11,75 @@ class EdgeTab;
 class HistoryPanel;
 class TabStrip;
 
-/// Where the panes of a lab stand: guide | ((picture | inspector) / history). Where the window is too narrow for that,
-/// panes fold behind tabs. Widths are counted in letters (the height of the text), so that larger text folds them, too;
-/// the sizes that somebody gave them are in the settings.
+/// Arranges the panes of a lab. Below, | means side by side and / means stacked.
 ///
-/// The calm view of an exercise has guide | (picture / story). There the inspector opens beside the picture, and
-/// closes.
+///   Default:         guide | ((topology | inspector) / history)
+///   Calm view:       guide | (topology / story)
+///   Tall inspector:  guide | (topology / history or story) | inspector
 ///
-/// An inspector with an editor has the whole height: guide | (picture / history or story) | inspector.
+/// The calm view is the simplified view of an exercise; its inspector opens beside the topology on demand. An inspector
+/// is tall while it has an editor. When embedded in another page, only the guide and the topology are shown, and an
+/// open node replaces the topology.
 ///
-/// Embedded in another page there are only the guide and the picture, whose place a node takes while it is open.
+/// In a narrow window, panes collapse into tabs. Sizes are measured in em (the font height), so larger text also
+/// collapses them. Sizes chosen by the user are saved in the settings.
 class LabPanes : public QWidget {
     Q_OBJECT
 
 public:
-    /// Takes the panes.
+    /// Takes ownership of the panes.
     LabPanes(QWidget* guide, QWidget* picture, QWidget* inspector, HistoryPanel* history, QWidget* parent);
 
+    /// Which panes are collapsed into tabs because the window is narrow.
     enum class Fold {
         Nothing,
-        Inspector, ///< waits behind a tab at the edge, and lies over the picture when it is opened
-        Pages, ///< the guide, and beside it one of the others
-        Everything, ///< one pane
+        Inspector, ///< The inspector is behind an edge tab, and overlays the topology when opened.
+        Pages, ///< The guide stays visible, with one of the other panes beside it.
+        Everything, ///< Only one pane is visible at a time.
     };
     Fold fold() const { return m_fold; }
     static Fold foldFor(double letters);
 
-    /// The story of the current step, which the calm view has in the place of the history. Takes it.
+    /// Sets the step story, which replaces the history in the calm view. Takes ownership.
     void setStory(QWidget* story);
     QWidget* story() const { return m_story; }
-    /// Stands in the place of all panes but the guide, until it is called with null. Takes it.
+    /// Shows `cover` instead of all panes except the guide, until called with nullptr. Takes ownership.
     void setCover(QWidget* cover);
+    /// Switches to or from the calm view, the simplified layout for exercises.
     void setCalm(bool isCalm);
     bool isCalm() const { return m_isCalm; }
-    /// In the calm view: whether the inspector stands beside the picture.
+    /// Opens or closes the inspector beside the topology in the calm view.
     void openNode(bool isOpen);
     bool isNodeOpen() const { return m_isNodeOpen; }
 
-    /// Brings a pane to the front: "guide", "picture", "node", or a page of the history by its id. False: there is
-    /// none.
+    /// Brings a pane to the front: "guide", "picture", "node", or the ID of a history page. Returns false if there is
+    /// no such pane.
     bool showPage(const QString& id);
-    /// What the left pane is called where it is a tab.
+    /// Sets the title that the left pane has when it is a tab.
     void setGuideTitle(const QString& title);
-    /// An embedded cluster has only its picture.
+    /// Sets whether there is a guide pane. An embedded cluster has only the topology.
     void setHasGuide(bool hasGuide);
-    /// The node that the inspector shows names its tab.
+    /// Sets the name of the inspected node, which is the title of the inspector's tab.
     void setNode(const QString& name);
-    /// More room for the inspector, at the cost of the others.
+    /// Gives the inspector more width at the expense of the other panes.
     void widenInspector(bool wide);
-    /// The whole height for the inspector: what stood below it moves below the picture.
+    /// Gives the inspector the full height, and moves the pane beneath it below the topology.
     void heightenInspector(bool tall);
-    /// What can be seen, in the order of reading: for the way from pane to pane.
+    /// Returns the visible panes in reading order, for moving the keyboard focus between them.
     QList<QWidget*> stops() const;
     bool showsGuide() const;
-    bool showsPicture() const; ///< and nothing lies over it
+    bool showsPicture() const; ///< Returns true if the topology is visible and not overlaid.
     TabStrip* tabs() const { return m_tabs; }
     EdgeTab* edge() const { return m_edge; }
 
 Q_SIGNALS:
     void foldChanged();
-    /// What the inspector of the calm view takes from the picture's width when it opens, and adds to its height.
+    /// `space` is the width that the topology loses, and the height that it gains, when the calm view's inspector
+    /// opens.
     void panelRoomChanged(const QSize& room, bool isOpen);
-    void detailsWanted(); ///< somebody wants to see a page that the calm view does not have
-    void closeWanted(); ///< Esc, while the inspector is open in the calm view
-    void arranged(); ///< other panes may be in sight now
+    void detailsWanted(); ///< Emitted when the user requests a page that the calm view doesn't have.
+    void closeWanted(); ///< Emitted on Esc while the inspector is open in the calm view.
+    void arranged(); ///< Emitted when the set of visible panes may have changed.
 
 protected:
     void resizeEvent(QResizeEvent* event) override;
@@ -84,20 +89,22 @@ protected:
 private:
     void setFold(Fold fold);
     Fold wantedFold() const;
-    bool isRoomy() const; ///< panes have the widths that somebody gave them
+    bool isRoomy() const; ///< Returns true if there is enough space for the pane widths that the user chose.
     void fillTabs();
     void showPanes();
     void arrange();
     void placeInspector();
-    bool isStacked() const; ///< embedded and narrow: the picture stands above the guide
+    bool isStacked() const; ///< Returns true if the topology is above the guide, as when embedded and narrow.
     void stack();
+    /// Returns the ID of the pane that contains `widget`, or an empty string.
     QString pageWith(const QWidget* widget) const;
     bool isTabbed() const { return m_fold == Fold::Pages || m_fold == Fold::Everything; }
     bool isHistory(const QString& page) const;
     bool hasStory() const;
-    bool isTall() const; ///< the inspector has the whole height, beside the picture
-    bool hasRoomBelow() const; ///< for the history or the story
-    QSplitter* rows() const { return isTall() ? m_pictureRows : m_rows; } ///< where these two stand
+    bool isTall() const; ///< Returns true if the inspector has the full height beside the topology.
+    bool hasRoomBelow() const; ///< Returns true if the history or story fits below the topology.
+    /// Returns the splitter that holds the history and the story.
+    QSplitter* rows() const { return isTall() ? m_pictureRows : m_rows; }
     void placeLowerPanes();
     int leastGuide() const;
     int leastInspector() const;
@@ -116,12 +123,12 @@ private:
     QWidget* m_story = nullptr;
     QWidget* m_cover = nullptr;
     QVBoxLayout* m_column = nullptr;
-    QSplitter* m_columns = nullptr; ///< guide | the rest
+    QSplitter* m_columns = nullptr; ///< Splits the guide from all other panes.
     QWidget* m_rest = nullptr;
     QVBoxLayout* m_restColumn = nullptr;
-    QSplitter* m_rows = nullptr; ///< picture and inspector / history or story
-    QSplitter* m_middle = nullptr; ///< picture | inspector
-    QSplitter* m_pictureRows = nullptr; ///< picture / history or story, beside a tall inspector
+    QSplitter* m_rows = nullptr; ///< Stacks the topology and inspector above the history or story.
+    QSplitter* m_middle = nullptr; ///< Splits the topology from the inspector.
+    QSplitter* m_pictureRows = nullptr; ///< Stacks the topology above the history or story, beside a tall inspector.
     EdgeTab* m_edge = nullptr;
     QWidget* m_tabRow = nullptr;
     TabStrip* m_tabs = nullptr;

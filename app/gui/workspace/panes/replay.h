@@ -1,7 +1,7 @@
 #pragma once
 
-// Moves the playhead through the last seconds of a run, at the pace of the wall clock, and then back to live. It gives
-// way to anybody else who moves the playhead.
+// Replays the last seconds of a run by moving the playhead in real time, then returns to live. Stops if anything else
+// moves the playhead.
 
 #include "gui/session/playhead.h"
 
@@ -12,7 +12,7 @@ namespace halab::app {
 
 class Replay {
 public:
-    static constexpr std::chrono::seconds length{5}; ///< of the lab's time
+    static constexpr std::chrono::seconds length{5}; ///< Lab time that is replayed.
 
     explicit Replay(Playhead& playhead);
 

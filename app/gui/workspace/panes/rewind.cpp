@@ -104,7 +104,7 @@ void Rewind::showMessages(const std::vector<MovingGlyph>& messages)
         m_panes.picture.showMessages(messages);
 }
 
-/// To the moment of an event; its node is chosen and shows the page that it is about.
+/// Moves the playhead to an event, selects its node and opens the relevant inspector page.
 void Rewind::goToEvent(EventId id)
 {
     const auto& events = m_panes.events.model()->events();
@@ -131,7 +131,7 @@ void Rewind::showMoment()
         std::make_shared<const PastMoment>(m_history, m_panes.events.model()->events(), m_playhead.moment());
     m_panes.inspector.showPast(moment);
     showPicture(moment->snapshot());
-    // In a replay a message lands when its effect appears, as it does live.
+    // During a replay, make each message arrive when its effect appears, as it does live.
     const auto ahead = m_replay.isRunning() ? pastMessageTime : Duration{};
     m_panes.picture.showMessages(messagesAt(m_panes.events.model()->events(), m_playhead.moment() + ahead));
     m_panes.table.showSnapshot(moment->snapshot());

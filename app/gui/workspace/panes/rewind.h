@@ -1,7 +1,7 @@
 #pragma once
 
-// Takes the panes of a lab back to any moment of its run, and to live again. Records the run, and stands between the
-// lab and the panes: what is new reaches them only while it is live. The guide is not among them, it goes on.
+// Lets a lab's panes show any past moment of the run and return to live. It records the run and sits between the lab
+// and the panes, which receive new state only while the playhead is live. The guide is not rewound.
 
 #include "exercise/snapshot.h"
 #include "gui/session/message_animator.h"
@@ -28,6 +28,7 @@ class Rewind : public QObject {
     Q_OBJECT
 
 public:
+    /// The views that follow the playhead.
     struct Panes {
         TopologyView& picture;
         NodeTable& table;
@@ -35,35 +36,36 @@ public:
         EventsPanel& events;
     };
 
-    /// The time line and the lanes belong to `parent` until somebody puts them in their places.
+    /// Creates the timeline and the sequence page as children of `parent`, for the caller to add to a layout.
     Rewind(const Panes& panes, QWidget* parent);
 
     TimeLine* timeLine() const { return m_timeLine; }
     SequencePage* sequence() const { return m_sequence; }
     Playhead& playhead() { return m_playhead; }
     bool isLive() const { return m_playhead.isLive(); }
-    /// A node that there is now, or at the moment that is shown.
+    /// Returns true if the node exists now or at the displayed moment.
     bool hasNode(const QString& name) const;
-    /// "PAST, 5.6 s ago".
+    /// Returns how far the playhead is behind the present, such as "PAST, 5.6 s ago".
     QString agoText() const;
 
     void clear();
-    /// What the lab was like, for later.
+    /// These store the lab's state for rewinding, without displaying it.
     void record(const lab::SnapshotPtr& snapshot) { m_history.add(*snapshot); }
     void note(const lab::EventBatch& events) { m_history.note(*events); }
-    /// What the panes may know by now.
+    /// These forward updates that are due for display to the panes.
     void show(const lab::SnapshotPtr& snapshot);
     void add(const lab::EventBatch& events);
     void showMessages(const std::vector<MovingGlyph>& messages);
     void goToEvent(EventId id);
-    /// While somebody reads a finished step, from 0, the picture shows the state that this step is about. -1: none.
+    /// Makes the topology show the state parts of the finished step that the user is reviewing. `step` is 0-based, or
+    /// -1 for none.
     void readStep(int step);
-    /// The last seconds once more.
     void replay() { m_replay.start(); }
 
     const StateHistory& stateHistory() const { return m_state; }
 
 Q_SIGNALS:
+    /// Emitted when the playhead has moved.
     void moved();
     void nodeChosen(const QString& node);
 
@@ -80,7 +82,7 @@ private:
     lab::SnapshotPtr m_newest;
     TimeLine* m_timeLine;
     SequencePage* m_sequence;
-    QTimer m_soon; ///< who drags sees each moment that there is time for
+    QTimer m_soon; ///< Coalesces playhead moves, so that dragging renders only as often as there is time for.
 };
 
 } // namespace halab::app

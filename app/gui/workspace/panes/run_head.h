@@ -16,22 +16,23 @@ namespace halab::app {
 class ElidedLabel;
 class Playhead;
 
-/// The bar over a run's panes. A lab and a recording put into it what they need; both have a title, a clock, and
-/// buttons whose pictures have the colours of the theme.
+/// The header bar above a run's panes, used by both labs and recordings. It provides a title, a clock and themed icon
+/// buttons, which the owner arranges in row().
 class RunHead : public QFrame {
     Q_OBJECT
 
 public:
     explicit RunHead(QWidget* parent);
 
+    /// Creates an icon button that follows the theme. The caller must add it to a row.
     QToolButton* addButton(const char* name, Symbol symbol, const QString& text, const QString& keys);
     QHBoxLayout* row() const { return m_row; }
-    QHBoxLayout* upperRow() const; ///< empty, unless the title needs a line of its own
+    QHBoxLayout* upperRow() const; ///< Returns the row that holds the title if that needs its own line.
     ElidedLabel* title() const { return m_title; }
     QLabel* clock() const { return m_clock; }
-    /// The run's time at the moment that is shown.
+    /// Shows the playhead's lab time on the clock.
     void showClock(const Playhead& playhead);
-    /// A label for what is not live.
+    /// Styles `label` as a badge that marks content as not live.
     static void dressAsPast(QLabel& label);
 
 private:

@@ -24,13 +24,14 @@ RunPanes::RunPanes(LabAccess& lab, QWidget* left, QWidget* page)
     , m_events(new EventsPanel(page))
     , m_history(new HistoryPanel(page))
 {
-    m_right->setObjectName(QStringLiteral("inspectorPanel")); // for the edge of one that lies over the picture
+    // lets the style sheet draw the border of a floating inspector
+    m_right->setObjectName(QStringLiteral("inspectorPanel"));
     m_right->addWidget(m_inspector);
     makeCanvas(page);
     m_rewind = new Rewind(
         {.picture = *m_topology, .table = *m_table, .inspector = *m_inspector, .events = *m_events}, m_history);
     m_history->setTimeLine(m_rewind->timeLine());
-    m_rewind->timeLine()->lower(); // first for Tab, too
+    m_rewind->timeLine()->lower(); // also makes it first in the tab order
     m_history->addPage(QStringLiteral("sequence"), tr("Sequence"), m_rewind->sequence(), m_rewind->sequence()->tools());
     m_history->addPage(QStringLiteral("events"), tr("Events"), m_events, m_events->tools());
     m_panes = new LabPanes(left, m_canvas->parentWidget(), m_right, m_history, page);
@@ -113,7 +114,7 @@ void RunPanes::clear()
 void RunPanes::select(const QString& node)
 {
     if (!node.isEmpty() && !m_rewind->hasNode(node))
-        return; // the student's own doings belong to no node
+        return; // events for the student's own actions have no node
     if (node.isEmpty())
         m_panes->openNode(false);
     else
@@ -125,7 +126,7 @@ void RunPanes::select(const QString& node)
     m_rewind->sequence()->view()->setSelectedNode(node);
 }
 
-/// The first click chooses a node; the second, or Enter, opens the inspector where that waits behind a tab.
+/// The first click selects a node. A second click, or Enter, opens the inspector if it is hidden.
 void RunPanes::choose(const QString& node)
 {
     const bool again = m_inspector->node() == node;
@@ -134,7 +135,7 @@ void RunPanes::choose(const QString& node)
         m_panes->showPage(QStringLiteral("node"));
 }
 
-/// In the calm view one click is enough, and the node stays chosen when its panel closes.
+/// In the calm view a single click opens the panel. The node stays selected when the panel closes.
 void RunPanes::open(const QString& node)
 {
     if (m_inspector->node() == node)
@@ -158,7 +159,7 @@ bool RunPanes::hasPicture() const
 void RunPanes::toggleTable()
 {
     if (!hasPicture())
-        return Q_EMIT tableToggled(m_isTable); // for a button that has changed by itself
+        return Q_EMIT tableToggled(m_isTable); // resets a checkable button that has already toggled itself
     m_isTable = !m_isTable;
     showPicture();
     focusPicture();

@@ -19,40 +19,42 @@ class PictureLegend;
 class Rewind;
 class TopologyView;
 
-/// A run with its panes, whether it goes on or is a recording: the picture or its twin, the table, the inspector, and
-/// what has happened. They all show the same moment and the same node. A page has the left pane for itself.
+/// Creates and connects the panes of a live or recorded run: the topology view or the equivalent node table, the
+/// inspector, and the history. It keeps them on the same moment and node. The owning page supplies the left pane.
 class RunPanes : public QObject {
     Q_OBJECT
 
 public:
-    /// `lab` answers what the panes ask. They belong to `page`, which puts panes() in its place.
+    /// `lab` serves the panes' queries. `page` owns the widgets and must add panes() to its layout.
     RunPanes(LabAccess& lab, QWidget* left, QWidget* page);
 
-    /// Its nodes are only looked at: nothing is offered that could be done to them.
+    /// Removes all actions that could change the nodes.
     void setReadOnly();
-    /// The run is over: its last moment is of the past, too, and nothing can be done to its nodes.
+    /// Marks the run as finished: even its last moment counts as past, and its nodes are read-only.
     void setOver();
-    /// The calm view of an exercise: a click on a node opens its panel, which is closed again.
+    /// Switches to or from the simplified exercise view, in which clicking a node opens a closable panel.
     void setCalm(bool isCalm);
-    /// Forgets the run, and shows nothing until another one tells of itself.
+    /// Discards the run and leaves the panes empty until another run sends data.
     void clear();
-    /// Empty: the cluster as a whole.
+    /// Selects `node` in all panes. An empty name selects the entire cluster.
     void select(const QString& node);
-    /// The picture, or the same as a table; nothing while another page stands there.
+    /// Switches between the topology view and the node table. Has no effect while the canvas shows something else.
     void toggleTable();
-    bool hasPicture() const; ///< or the table
+    bool hasPicture() const;
     void focusPicture();
 
     LabPanes* panes() const { return m_panes; }
-    QStackedWidget* canvas() const { return m_canvas; } ///< picture, table, and what a page puts in their place
-    QVBoxLayout* canvasColumn() const { return m_canvasColumn; } ///< a page has more above and below the picture
-    QStackedWidget* right() const { return m_right; } ///< the inspector, and what a page puts in its place
+    /// Holds the topology, the table and any replacement that the page adds.
+    QStackedWidget* canvas() const { return m_canvas; }
+    /// Lets the page add widgets above and below the canvas.
+    QVBoxLayout* canvasColumn() const { return m_canvasColumn; }
+    QStackedWidget* right() const { return m_right; } ///< Holds the inspector and any replacement that the page adds.
     TopologyView* topology() const { return m_topology; }
     NodeTable* table() const { return m_table; }
     InspectorPanel* inspector() const { return m_inspector; }
     EventsPanel* events() const { return m_events; }
     HistoryPanel* history() const { return m_history; }
-    Rewind* rewind() const { return m_rewind; } ///< between the run and the panes that can show its past
+    Rewind* rewind() const { return m_rewind; }
 
 Q_SIGNALS:
     void nodeSelected();

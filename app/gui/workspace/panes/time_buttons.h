@@ -1,8 +1,8 @@
 #pragma once
 
-// Beside Pause: to the next event, and a menu that lets time run until something happens, shows the last message again,
-// and says whether an exercise may place pauses. The same menu stands in the window's menu bar, which gives it its
-// keys.
+// The controls beside Pause: a button that runs to the next event, and a menu to run until something happens, replay
+// the last message, or allow the exercise to pause. The same menu is in the window's menu bar, which activates its
+// shortcuts.
 
 #include "lab/session.h"
 
@@ -24,11 +24,11 @@ public:
 
     QMenu* menu() const { return m_menu; }
 
-    /// Whether pauses that an exercise has placed count; remembered for the next time.
+    /// Returns the saved setting that determines whether exercises may pause the lab.
     static bool hasLabPauses();
 
 Q_SIGNALS:
-    void nextWanted(); ///< to the next event
+    void nextWanted();
 
 private:
     void makeMenu();

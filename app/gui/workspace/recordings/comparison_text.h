@@ -1,13 +1,15 @@
 #pragma once
 
+// Formats a comparison of two recordings for RecordingPage.
+
 #include "lab/recording/recording.h"
 
 #include <QString>
 
 namespace halab::app {
 
-/// Two runs of one lab side by side, as a page of our own: points and times by check, and the first thing that went
-/// another way. `name` and `otherName` head the columns. Fails where these are runs of different labs.
+/// Returns HTML that compares two recordings of a lab: the points and time of each check, and the first event that
+/// differs. The names are the column headings. Returns an error if the recordings are of different labs.
 Result<QString> comparisonOf(
     const lab::Recording& one, const lab::Recording& other, const QString& name, const QString& otherName);
 

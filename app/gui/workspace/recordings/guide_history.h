@@ -1,6 +1,6 @@
 #pragma once
 
-// The guide of a recorded run as it was at each moment: the checks judge the run once more, and each change is kept.
+// Reconstructs the guide of a recorded run at any time, by grading the run again and storing every change.
 
 #include "exercise/guide_view.h"
 #include "lab/recording/recording.h"
@@ -14,10 +14,11 @@ namespace halab::app {
 class GuideHistory {
 public:
     GuideHistory() = default;
-    /// The error is that of the recorded lab. A cluster to play with has no guide, and that is none.
+    /// Returns an error if the recorded lab cannot be loaded. A free-play cluster has no guide and yields an empty
+    /// history.
     static Result<GuideHistory> of(const lab::Recording& recording);
 
-    /// Null: there is none.
+    /// Returns the guide as of `moment`, or nullptr if there is none.
     std::shared_ptr<const lab::GuideView> at(Time moment) const;
     std::shared_ptr<const lab::GuideView> last() const { return m_changes.empty() ? nullptr : m_changes.back().second; }
 

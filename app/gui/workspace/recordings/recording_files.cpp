@@ -27,7 +27,7 @@ struct RecordingFiles {
     Q_DECLARE_TR_FUNCTIONS(RecordingFiles)
 };
 
-/// "Lose one Prometheus" → "~/Documents/lose-one-prometheus.halab"
+/// Returns a default path: "Lose one Prometheus" → "~/Documents/lose-one-prometheus.halab".
 QString proposed(const QString& title, const QString& ending)
 {
     QString name;
@@ -89,7 +89,8 @@ void saveReport(const QByteArray& file, const QString& title, QWidget* window)
 
 namespace {
 
-/// The recording's file lives as long as somebody needs it.
+/// Renders the report of the recording in `source`. The shared pointer keeps that temporary file alive until rendering
+/// ends.
 void drawReport(const QString& path, const std::shared_ptr<QTemporaryFile>& source, QWidget* window)
 {
     const auto end = [source, path, window](bool isDone, const QString& complaint) {
@@ -108,7 +109,7 @@ void drawReport(const QString& path, const std::shared_ptr<QTemporaryFile>& sour
         const auto drawn = writeReportHere(source->fileName().toStdString(), path.toStdString());
         return end(drawn.has_value(), drawn ? QString() : QString::fromStdString(drawn.error().toString()));
     }
-    // Its pictures are drawn in a theme and a size of their own, which would show in this window for a moment.
+    // Use another process: the report's diagrams have their own theme and size, which would briefly affect this window.
     runAnotherWindow(
         {QStringLiteral("report"), QStringLiteral("--language=") + QString::fromStdString(Words::language()),
             QStringLiteral("--output=") + path, source->fileName()},

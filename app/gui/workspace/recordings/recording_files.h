@@ -1,6 +1,6 @@
 #pragma once
 
-// Recordings and reports as files of the user's.
+// Saves recordings and their reports to files that the user chooses.
 
 #include <QByteArray>
 #include <QString>
@@ -11,13 +11,15 @@ namespace halab::app {
 
 inline constexpr char recordingEnding[] = ".halab";
 
-/// By its first bytes, whatever it is called.
+/// Returns true if the file's first bytes identify it as a recording, regardless of its name.
 bool isRecordingFile(const QString& path);
 
-/// Asks where to, and writes the run there in one step. `title` is the lab's, for the name that is proposed.
+/// Asks for a path and writes `recordingBytes` there atomically. The lab's `title` determines the suggested file name.
 void saveRecording(const QByteArray& file, const QString& title, QWidget* window);
-/// The same of its report, as PDF or as a web page. Another process draws it, and tells when it is there.
+/// Asks for a path and saves the recording's report as PDF or HTML. A separate process renders it if possible, and the
+/// user is notified when it is done.
 void saveReport(const QByteArray& file, const QString& title, QWidget* window);
+/// Like saveReport(), for a known path. Asks for confirmation if a PDF could not display some characters.
 void saveReportTo(const QString& path, const QByteArray& file, QWidget* window);
 
 } // namespace halab::app

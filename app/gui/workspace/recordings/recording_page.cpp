@@ -158,7 +158,7 @@ void RecordingPage::fill()
             continue;
         picture.take(*change);
         const auto snapshot = std::make_shared<const lab::Snapshot>(picture.now());
-        if (isFirst) { // it tells when the run began: before the events, whose times count from there
+        if (isFirst) { // the first snapshot sets the start time, so it must precede the events
             rewind.record(snapshot);
             rewind.show(snapshot);
         }
@@ -220,10 +220,10 @@ void RecordingPage::resizeEvent(QResizeEvent* event)
     fitHead();
 }
 
-/// In a small window the title needs the room.
+/// Hides the badge and the Compare button in a narrow window, to leave space for the title.
 void RecordingPage::fitHead()
 {
-    constexpr double wideFrom = 60; // letters
+    constexpr double wideFrom = 60; // in font heights
     const bool isWide = width() / double(Theme::letter()) >= wideFrom;
     m_badge->setVisible(isWide);
     m_compare->setVisible(isWide);

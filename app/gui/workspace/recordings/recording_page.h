@@ -1,6 +1,6 @@
 #pragma once
 
-// A recorded run: its time line with all views of a lab, to look at and not to change.
+// The page that shows a recorded run, read-only, with the timeline and all views of a lab.
 
 #include "drill/report.h"
 #include "gui/session/lab_access.h"
@@ -27,14 +27,15 @@ public:
     explicit RecordingPage(QWidget* parent = nullptr);
     ~RecordingPage() override;
 
-    /// The error says what is wrong with the file; what was shown before stays.
+    /// Loads and shows a recording. On error, the previous recording stays open.
     Status open(const QString& path);
-    /// The run that is open shows this finding of a drill: it goes to where its story begins. `heading`: of the
-    /// story, where it is not the program's own word.
+    /// Lists the story of a drill finding that the open recording demonstrates, and moves the playhead to its start. A
+    /// non-empty `heading` replaces the default title.
     void showFinding(const lab::drill::Finding& finding, const QString& heading = {});
-    /// Points and times beside those of another run of the same lab.
+    /// Shows this run's points and times beside those of another recording of the same lab.
     void compareWith(const QString& path);
     void chooseOther();
+    /// Returns the HTML of the last comparison, or an empty string.
     QString comparisonText() const { return m_comparison; }
     RunPanes* panes() const { return m_panes; }
 
@@ -45,7 +46,7 @@ Q_SIGNALS:
     void backWanted();
     void themeWanted();
     void reportWanted();
-    void goOnWanted(halab::Time moment); ///< of a run that can
+    void goOnWanted(halab::Time moment); ///< Asks to continue the recorded run live from `moment`.
 
 protected:
     void resizeEvent(QResizeEvent* event) override;
@@ -60,7 +61,7 @@ private:
     std::unique_ptr<lab::Recording> m_recording;
     GuideHistory m_guides;
     QString m_path, m_comparison;
-    LabAccess m_nobody; ///< no lab runs behind these panes
+    LabAccess m_nobody; ///< A placeholder, because no lab is running behind these panes.
     RunHead* m_head;
     RunSummary* m_summary = nullptr;
     RunPanes* m_panes = nullptr;

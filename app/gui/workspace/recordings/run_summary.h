@@ -17,19 +17,20 @@ class ScoreBar;
 class StepRecord;
 class WrapLabel;
 
-/// The steps of a recorded run as they were at a moment: points, what was answered, and what the checks said. The time
-/// beside a step leads to where it began.
+/// Shows the steps of a recorded run as of the playhead: points, answers and check results. Clicking a step's time
+/// jumps to its start.
 class RunSummary : public QFrame {
     Q_OBJECT
 
 public:
     explicit RunSummary(QWidget* parent = nullptr);
 
-    /// `begins`: when each step became the current one; zeroTime = never. Null: a cluster, which has no steps.
+    /// Rebuilds the list for a run. `guide` is nullptr for a cluster without steps. `stepStarts` holds each step's
+    /// start time, or zeroTime if it never started.
     void begin(const std::shared_ptr<const lab::GuideView>& guide, Time start, const std::vector<Time>& begins,
         const QString& about);
     void show(const std::shared_ptr<const lab::GuideView>& guide);
-    /// Of a cluster: the story of the drill's finding that this run shows.
+    /// Lists the story of the drill finding that this run demonstrates. For clusters, which have no steps.
     void addStory(const lab::drill::Finding& finding, Time start, const QString& heading);
 
 Q_SIGNALS:

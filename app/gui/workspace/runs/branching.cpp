@@ -25,15 +25,16 @@ Branching::Branching(LabController& controller, Rewind& rewind, QWidget* parent)
     , m_rewind(rewind)
     , m_page(new RunsPage(m_runs, parent))
 {
-    // Not as the picture shows them: what is in the air when a run is left belongs to it, too.
+    // Take events as they are produced, not as they are displayed: messages still being animated when the user leaves a
+    // run belong to it too.
     connect(&controller, &LabController::eventsMade, &m_runs, &Runs::add);
-    connect(&controller, &LabController::snapshotMade, this, &Branching::show); // also while a run comes back
+    connect(&controller, &LabController::snapshotMade, this, &Branching::show); // also while a run is being restored
     connect(&controller, &LabController::opened, this, [this] {
         m_runs.noteCurrent(Runs::Current::Here);
         beginFork();
     });
     connect(&controller, &LabController::restarting, this, [this] {
-        m_runs.goTo(m_runs.current()); // its later part was given up
+        m_runs.goTo(m_runs.current()); // its later part has been discarded
         Q_EMIT restarting();
     });
     connect(&controller, &LabController::failed, this, [this] { m_runs.noteCurrent(Runs::Current::Lost); });
@@ -72,7 +73,7 @@ void Branching::branchAt(Duration at)
     });
 }
 
-/// The current run stays as it is now, and another one leaves it.
+/// Saves the current run at position `now`, and starts a new one that branches from it at `at`.
 void Branching::leaveAt(Duration at, const lab::journal::Journal& journal, const lab::journal::Place& now)
 {
     m_runs.leave(journal, now);
@@ -105,7 +106,7 @@ void Branching::showRun(int run)
 {
     if (run < 0 || run >= m_runs.count() || run == m_runs.current())
         return;
-    if (!m_controller.isOpen()) { // the current one could not be brought back: there is nothing to leave
+    if (!m_controller.isOpen()) { // the current run failed to restore, so there is nothing to save
         const int lost = m_runs.current();
         m_runs.goTo(run);
         m_runs.remove(lost);
@@ -152,7 +153,7 @@ void Branching::tryFork(int index, const lab::GuideView& guide)
         });
 }
 
-/// Something else is done from the beginning of its step on, for as long as the run has lasted.
+/// Branches at the start of the fork's step, and plays the variant up to the current run's end time.
 void Branching::beginFork()
 {
     if (m_fork.index < 0 || !m_controller.isSimulated())

@@ -1,7 +1,7 @@
 #pragma once
 
-// A past that can be changed: takes a lab back to a moment, from which it goes on in another way, and to the runs that
-// were left. Stands between the lab, its time line and the page of its runs.
+// Creates a new run that branches from a past moment of a simulated lab, and switches between such runs. It connects
+// the lab controller, the timeline and the page that lists the runs.
 
 #include "gui/workspace/runs/runs.h"
 
@@ -24,32 +24,33 @@ public:
     RunsPage* page() const { return m_page; }
     const Runs& runs() const { return m_runs; }
 
-    /// Another lab begins, or the same anew.
+    /// Discards all runs. Call when a lab is opened or started over.
     void begin();
     void show(const lab::SnapshotPtr& snapshot);
-    /// From the moment that the time line shows. In a lab on real time it offers the other world.
+    /// Branches at the playhead. A real-time lab cannot branch, so it emits simulatedWorldRequested() instead.
     void goOnFromHere();
-    /// A recorded run of the open lab goes on from a moment. It stays, as the first one.
+    /// Branches from `moment` of a recording of the open lab. The recording becomes the first run.
     void goOnFrom(const lab::Recording& recording, Time moment);
-    /// One of the exercise's “What if”: its step once more, and something else in it.
+    /// Runs one of the exercise's "What if" variants, which repeats a step with a different action.
     void tryFork(int index, const lab::GuideView& guide);
 
 Q_SIGNALS:
-    /// The views are to forget the run that they show: another one is told from its beginning.
+    /// Tells the views to discard their run, because another is about to be replayed from its start.
     void restarting();
     void worldWanted();
     void refused(const QString& why);
-    void compared(); ///< there are two runs to look at beside each other
+    void compared(); ///< Emitted when there are two runs to show side by side.
 
 private:
     void branchAt(Duration at);
     void leaveAt(Duration at, const lab::journal::Journal& journal, const lab::journal::Place& now);
     void showRun(int run);
-    void bringBack(); ///< the current run, as it was left
+    void bringBack(); ///< Restores the current run to the state in which the user left it.
     void beginFork();
 
-    /// That waits until there is a run to leave.
+    /// A "What if" variant that starts once there is a simulated run to branch from.
     struct Fork {
+        /// Index into the guide's forks; -1 if none is pending.
         int index = -1;
         QString title;
         TriedStep step;

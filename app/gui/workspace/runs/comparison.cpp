@@ -10,13 +10,15 @@ namespace halab::app {
 
 namespace {
 
-/// What students ask the nodes can move a thing by less than this.
+/// Marks at most this far apart count as simultaneous. A student's requests to the nodes can shift an event by less
+/// than this.
 constexpr auto sameMoment = std::chrono::milliseconds{1};
-/// So far apart the same thing is still the same thing.
+/// Matching marks at most this far apart count as the same event, and are not listed as a difference.
 constexpr auto sameThing = std::chrono::seconds{2};
 
 using Marks = std::vector<const RunMark*>;
 
+/// Returns the marks of `run` up to `until`, without those of the guide's steps.
 Marks marksOf(const RunMarks& run, Time until)
 {
     Marks out;
@@ -32,7 +34,7 @@ bool isSame(const RunMark* one, const RunMark* other, Duration apart)
     return isAlike && std::chrono::abs(one->at - other->at) <= apart;
 }
 
-/// Those of `marks` that have no counterpart in `others`; each counts for one.
+/// Returns the `marks` that have no counterpart in `others`. Each of `others` is matched at most once.
 Marks alone(const Marks& marks, Marks others)
 {
     const auto when = [](const RunMark* mark) { return mark->at; };
@@ -50,7 +52,7 @@ Marks alone(const Marks& marks, Marks others)
     return out;
 }
 
-/// None: the run has not left the step.
+/// Returns when the step after `step` began, or std::nullopt if the run has not finished `step`.
 std::optional<Time> endOfStep(const RunMarks& run, const QString& step)
 {
     const auto isStep = [](const RunMark& mark) { return mark.kind == RunMark::Kind::Step; };
@@ -60,6 +62,7 @@ std::optional<Time> endOfStep(const RunMarks& run, const QString& step)
     return next == run.end() ? std::nullopt : std::optional(next->at);
 }
 
+/// Provides tr() for the free functions of this file.
 struct ComparedText {
     Q_DECLARE_TR_FUNCTIONS(RunComparison)
 };

@@ -1,6 +1,6 @@
 #pragma once
 
-// Where two runs of a lab part, and what came of it.
+// Finds where two runs of a lab diverge, and the differences that follow.
 
 #include "gui/session/run_mark.h"
 
@@ -12,43 +12,44 @@
 
 namespace halab::app {
 
-/// What mattered in a run, in order of time.
+/// The important events of a run, in time order.
 using RunMarks = std::vector<RunMark>;
 
-/// What only one of two runs has; the other text is empty.
+/// An event that occurs in only one of two runs. The text for the other run is empty.
 struct RunDifference {
     Time at = zeroTime;
     QString one, other;
 };
 
+/// Where two runs diverge, and how they differ afterwards.
 struct RunComparison {
-    /// The first moment in which they differ; none: they are the same, as far as both have got.
+    /// Time of the first difference, or std::nullopt if the runs are identical as far as both have progressed.
     std::optional<Time> parts;
-    QList<RunDifference> differences; ///< from there on, in order of time
+    QList<RunDifference> differences; ///< From divergesAt onwards, in time order.
 
     static constexpr int differencesMax = 200;
 };
 
-/// Until when each of two runs is compared.
+/// The time up to which each of two runs is compared.
 struct RunEnds {
     Time one = zeroTime, other = zeroTime;
 };
 
-/// Steps of the guide are left out: they are no part of the lab. The same thing a little earlier or later counts as the
-/// first difference, and is not listed.
+/// Compares two runs, ignoring the guide's step marks, which aren't cluster events. An event that is only slightly
+/// earlier or later counts as the point of divergence, but isn't listed as a difference.
 RunComparison compareRuns(const RunMarks& one, const RunMarks& other, const RunEnds& until);
 
-/// A run and its end.
+/// The marks of a run and the time that it has reached.
 struct RunSoFar {
     const RunMarks& marks;
     Time end = zeroTime;
 };
 
-/// Until when a run counts where something else was tried in `step` of the run `before`: until it has left the step,
-/// since what was done in later steps is no result of it. Where it has not left the step, until `before` has.
+/// Returns the time up to which `run`, a variant of `step` of `baseline`, should be compared. That is when `run` left
+/// the step, since later steps aren't a result of the variant, or otherwise when `baseline` left it.
 Time endOfTrial(const RunSoFar& run, const RunSoFar& before, const QString& step);
 
-/// "Both are the same until 01:20.0. Then, in “First run” alone, prometheus-2 has stopped."
+/// Returns a summary such as "Both are the same until 01:20.0. Then, in “First run” alone, prometheus-2 has stopped."
 QString comparisonInWords(const RunComparison& comparison, const QString& one, const QString& other, Time start);
 
 } // namespace halab::app

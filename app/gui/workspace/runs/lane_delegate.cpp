@@ -26,7 +26,7 @@ Time LaneDelegate::end() const
 
 void LaneDelegate::paint(QPainter* painter, const QStyleOptionViewItem& option, const QModelIndex& index) const
 {
-    QStyledItemDelegate::paint(painter, option, index); // the ground of a chosen row
+    QStyledItemDelegate::paint(painter, option, index); // Paints the background of a selected row.
     if (index.row() >= m_runs.count())
         return;
     const auto& run = m_runs.at(index.row());
@@ -54,7 +54,8 @@ void LaneDelegate::paint(QPainter* painter, const QStyleOptionViewItem& option, 
         painter->setBrush(colors.panel);
         painter->drawEllipse(QPointF(from, y), 4, 4);
     }
-    // What is done first in a run that left another is done where it left it; at a lab's beginning its nodes start.
+    // A branch's first action is at its branch point, so a mark is drawn there. In a root run, the marks at the very
+    // beginning are only its nodes starting.
     qreal last = run.parent < 0 ? from : from - laneMarkDistance;
     for (const auto& mark : run.marks) {
         const qreal x = xOf(mark.at);

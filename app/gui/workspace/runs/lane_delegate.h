@@ -10,7 +10,8 @@ namespace halab::app {
 
 class Runs;
 
-/// Draws a run as a line of time with the marks of what mattered. What it shares with the run that it left is thin.
+/// Draws a run as a horizontal timeline with marks for its important events. The part that it shares with its parent
+/// run is drawn as a thin line.
 class LaneDelegate : public QStyledItemDelegate {
     Q_OBJECT
 
@@ -21,7 +22,7 @@ public:
     {
     }
 
-    /// Of all runs.
+    /// Returns the latest end time of all runs, which is the end of the shared time axis.
     Time end() const;
     void setParting(std::optional<Time> parts) { m_parts = parts; }
 
@@ -30,7 +31,7 @@ public:
 
 private:
     const Runs& m_runs;
-    std::optional<Time> m_parts; ///< where the two that are compared do
+    std::optional<Time> m_parts; ///< When the two compared runs first differ. Drawn as a dashed line.
 };
 
 } // namespace halab::app

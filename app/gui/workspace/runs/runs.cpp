@@ -118,7 +118,7 @@ int Runs::counterpartOf(int index) const
     return parent >= 0 ? parent : count() > 1 ? (index == 0 ? 1 : 0) : -1;
 }
 
-/// It is that run, or has left it.
+/// Returns true if run `index` is `ancestor` or branches from it, directly or indirectly.
 bool Runs::comesFrom(int index, int other) const
 {
     while (index >= 0 && index != other)

@@ -1,7 +1,7 @@
 #pragma once
 
-// The runs of one lab that a student has made by changing the past. Nothing of a run is kept but what was done in it
-// (lab/journal) and its marks: it is repeated when somebody wants to see it again.
+// The runs of one lab, which a student creates by going back in time and acting differently. Only the actions
+// (lab/journal) and the marks of a run are stored. It is replayed when it is shown again.
 
 #include "exercise/snapshot.h"
 #include "gui/workspace/runs/comparison.h"
@@ -11,23 +11,26 @@
 
 namespace halab::app {
 
-/// In which a “What if” does something else; empty: none does.
+/// The exercise step in which a “What if” run acts differently. Both fields are empty for other runs.
 struct TriedStep {
     QString id{}, title{};
 };
 
+/// One run of a lab: the first one, or a branch of another run.
 struct Run {
     QString name{};
-    int parent = -1; ///< −1: it begins with the lab
-    Duration from{}; ///< since the lab began: where it left its parent
-    bool isTried = false; ///< the lab plays it, or somebody has played it before: it is no progress of the student's
+    int parent = -1; ///< Index of the run that this one branched from; -1 if it starts at the beginning of the lab.
+    Duration from{}; ///< Time from the start of the lab to the branch point.
+    /// The lab plays this run, or replays what somebody else did. It does not count as the student's progress.
+    bool isTried = false;
     TriedStep step{};
     RunMarks marks{};
     Time end = zeroTime;
-    lab::journal::Journal journal{}; ///< of one that was left
-    lab::journal::Place place{}; ///< where it was left
+    lab::journal::Journal journal{}; ///< The run's actions, saved when the student switched to another run.
+    lab::journal::Place place{}; ///< The journal position at which the student switched to another run.
 };
 
+/// Holds all runs of the open lab and tracks which one is current.
 class Runs : public QObject {
     Q_OBJECT
 
@@ -35,7 +38,7 @@ public:
     using QObject::QObject;
 
     static constexpr int runsMax = 12;
-    static constexpr std::size_t marksMax = 5000; ///< of each; what comes later is not compared
+    static constexpr std::size_t marksMax = 5000; ///< Limit per run. Later events are not compared.
 
     const std::vector<Run>& all() const { return m_runs; }
     const Run& at(int index) const { return m_runs.at(std::size_t(index)); }
@@ -44,39 +47,44 @@ public:
     Time start() const { return m_start; }
     bool isFull() const { return count() >= runsMax; }
 
-    /// Another lab, or the same anew: one run, in which nothing has happened.
+    /// Resets to a single empty run. Called when a lab is opened or restarted.
     void begin();
-    /// Keeps what is needed to come back to the current one.
+    /// Stores what is needed to restore the current run later.
     void leave(const lab::journal::Journal& journal, const lab::journal::Place& place);
-    /// A new run that leaves the current one there, and is the current one from now on.
+    /// Creates a run that branches off the current one at `branchOffset`, and makes it current.
     void branch(Duration from);
-    /// The current one is played by the lab, and called so.
+    /// Marks the current run as played by the lab rather than by the student, and renames it.
     void markTried(const QString& name, const TriedStep& step = {});
-    /// An old one goes on.
+    /// Makes an existing run current. Its marks are collected again while it is replayed.
     void goTo(int index);
-    /// After branch() and goTo() the current one comes back: what is known of it is only its beginning.
+    /// State of the current run. After branch() and switchTo() it is replayed, and its marks are incomplete until it is
+    /// Ready.
     enum class Current { Here, ComesBack, Lost };
     Current currentIs() const { return m_currentIs; }
-    /// It is whole again and can be compared, or it could not be brought back.
+    /// Records that the current run has been restored and can be compared, or that restoring it failed.
     void noteCurrent(Current is);
     void rename(int index, const QString& name);
-    /// Not the current one. Those that left it leave its parent instead.
+    /// Removes a run, unless it is the current one. Its branches become branches of its parent.
     void remove(int index);
 
-    // What happens in the current one. While it comes back it is told from its beginning.
+    // These record the progress of the current run. While it is being restored, its events arrive again from the
+    // beginning.
     void add(const lab::EventBatch& events);
     void setEnd(Time start, Time end);
 
-    /// The run that `index` is compared with: the one that it left, or else the current one.
+    /// Returns the run to compare `index` with: the current run, or for the current run its parent (another run if it
+    /// has no parent). Returns -1 if there is only one run.
     int counterpartOf(int index) const;
-    /// The “What if” with which these two part; null: they part in another way.
+    /// Returns whichever of the two runs is the “What if” that makes them diverge, or nullptr if they diverge for
+    /// another reason.
     const Run* trialBetween(int one, int other) const;
-    /// Until when a run counts beside the others: where there is a trial, only its step does.
+    /// Returns the time up to which run `index` is compared: the end of the step that `whatIf` changes, or the run's
+    /// end if `whatIf` is nullptr.
     Time countedUntil(int index, const Run* trial) const;
 
 Q_SIGNALS:
-    void changed(); ///< runs, names, which is the current one
-    void grown(); ///< more has happened
+    void changed(); ///< The list of runs, a name, the current run or its restore state has changed.
+    void grown(); ///< The current run has new marks or a new end time.
 
 private:
     bool comesFrom(int index, int other) const;
@@ -84,7 +92,7 @@ private:
     std::vector<Run> m_runs{Run{}};
     int m_current = 0;
     Current m_currentIs = Current::Here;
-    int m_made = 1; ///< numbers of names are not given twice
+    int m_made = 1; ///< Number of runs created so far, so that the numbers in default names are never reused.
     Time m_start = zeroTime;
 };
 

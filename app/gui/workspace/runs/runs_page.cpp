@@ -30,10 +30,10 @@ struct DifferenceColumn {
     enum { When, Run, What, Count };
 };
 
-constexpr int compareEveryMs = 250; ///< while a run grows
-/// Of a table: a long name must not take the room of all else.
+constexpr int compareEveryMs = 250; ///< Time between updates while a run advances.
+/// Largest fraction of a table's width for its run name column, so that a long name leaves space for the other columns.
 constexpr double nameShareMax = 0.36, ownerShareMax = 0.22;
-constexpr int besideFrom = 48; ///< letters: both tables beside each other
+constexpr int besideFrom = 48; ///< Page width, in characters, from which the two tables are placed side by side.
 
 QTableWidget* makeTable(QWidget* parent, const char* name, const QString& about, int columns)
 {
@@ -47,7 +47,8 @@ QTableWidget* makeTable(QWidget* parent, const char* name, const QString& about,
     return table;
 }
 
-/// The notifications of a run. One that is sent twice, and one whose end is told as well, are both two.
+/// Formats the run's firing and resolved notification counts. They are counted separately, because a total of two could
+/// mean a duplicate or a notification and its resolution.
 QString resultOf(const Run& run, Time until, Time start)
 {
     const auto count = [&run, until](bool isResolved) {
@@ -129,11 +130,11 @@ void RunsPage::makeTables()
     connect(m_table, &QTableWidget::itemChanged, this, [this](const QTableWidgetItem* item) {
         if (m_isFilling || item->column() != RunColumn::Name)
             return;
-        // The rows are made anew then: not while one of them is being changed.
+        // Renaming rebuilds the rows, so it is deferred until this item's change is complete.
         QMetaObject::invokeMethod(
             this, [this, row = item->row(), name = item->text()] { m_runs.rename(row, name); }, Qt::QueuedConnection);
     });
-    // Enter and a double click; F2 changes the name.
+    // Enter and a double click activate a run. F2 renames it.
     connect(
         m_table, &QTableWidget::activated, this, [this](const QModelIndex& index) { Q_EMIT runWanted(index.row()); });
     connect(m_differences, &QTableWidget::activated, this, [this](const QModelIndex& index) {
@@ -254,7 +255,7 @@ void RunsPage::showLanes()
     m_table->viewport()->update();
 }
 
-/// The “What if” that is compared now; null: other runs are.
+/// Returns the “What if” run of the current comparison, or nullptr if it involves none.
 const Run* RunsPage::trialShown() const
 {
     const int one = selected(), other = m_runs.counterpartOf(one);
@@ -268,7 +269,7 @@ void RunsPage::showDifferences()
         return;
     if (m_runs.currentIs() != Runs::Current::Here)
         return showWhoIsMissing();
-    // The older one stands first.
+    // The older run comes first.
     const auto &first = m_runs.at(std::min(one, other)), &second = m_runs.at(std::max(one, other));
     const auto* trial = trialShown();
     const auto both = std::min(first.end, second.end);
@@ -302,7 +303,8 @@ void RunsPage::showDifferences()
     showButtons();
 }
 
-/// What only one of them has told so far is no difference.
+/// Shows that the current run is being restored or was lost. Differences are hidden, because the run's marks are
+/// incomplete.
 void RunsPage::showWhoIsMissing()
 {
     static_cast<LaneDelegate*>(m_table->itemDelegateForColumn(RunColumn::Lane))->setParting({});
@@ -329,7 +331,7 @@ void RunsPage::showButtons()
 void RunsPage::showEvent(QShowEvent* event)
 {
     QWidget::showEvent(event);
-    showLanes(); // a run has grown unseen
+    showLanes(); // A run may have advanced while the page was hidden.
 }
 
 void RunsPage::resizeEvent(QResizeEvent* event)
@@ -343,7 +345,8 @@ void RunsPage::resizeEvent(QResizeEvent* event)
 void RunsPage::fitColumns()
 {
     const auto fitName = [](QTableWidget& table, int column, double shareMax) {
-        const auto& view = static_cast<const QAbstractItemView&>(table); // QTableView hides it
+        // sizeHintForColumn() is protected in QTableView.
+        const auto& view = static_cast<const QAbstractItemView&>(table);
         table.horizontalHeader()->setSectionResizeMode(column, QHeaderView::Fixed);
         const int wanted = std::max(view.sizeHintForColumn(column), table.horizontalHeader()->sectionSizeHint(column));
         table.setColumnWidth(column, std::min(wanted, int(shareMax * table.viewport()->width())));

@@ -1,7 +1,7 @@
 #pragma once
 
-// The runs of a lab beside each other on one axis of time, the first moment in which two of them differ, and what came
-// of it. The rows are a table: the keyboard and screen readers have it as they have every table.
+// The page that shows a lab's runs on one time axis, when two of them first differ, and the differences that follow. It
+// uses standard tables, so keyboards and screen readers work as with any table.
 
 #include "base/time.h"
 
@@ -26,10 +26,11 @@ class RunsPage : public QWidget {
 public:
     explicit RunsPage(Runs& runs, QWidget* parent = nullptr);
 
+    /// Returns the widget with the buttons that show, rename and delete a run.
     QWidget* tools() const { return m_tools; }
     QTableWidget* table() const { return m_table; }
     QTableWidget* differences() const { return m_differences; }
-    /// Only a simulated lab has a past that can be changed.
+    /// Sets whether the lab is simulated. Only a simulated lab can change its past, and so have several runs.
     void setSimulated(bool simulated);
     void select(int run);
     int selected() const;
@@ -37,7 +38,7 @@ public:
 Q_SIGNALS:
     void runWanted(int run);
     void worldWanted();
-    void momentWanted(halab::Time at); ///< of the current run
+    void momentWanted(halab::Time at); ///< Asks to show the time `at` of the current run.
 
 protected:
     void resizeEvent(QResizeEvent* event) override;
@@ -56,7 +57,7 @@ private:
 
     Runs& m_runs;
     QStackedWidget* m_pages;
-    WrapLabel* m_alone = nullptr; ///< why there is nothing to compare
+    WrapLabel* m_alone = nullptr; ///< Explains why there is nothing to compare.
     QPushButton* m_world = nullptr;
     WrapLabel* m_sentence = nullptr;
     QBoxLayout* m_sides = nullptr;
@@ -66,7 +67,7 @@ private:
     QPushButton* m_show = nullptr;
     QToolButton* m_rename = nullptr;
     QToolButton* m_remove = nullptr;
-    QTimer* m_soon; ///< a run that grows is compared now and then
+    QTimer* m_soon; ///< Limits how often the comparison is updated while a run advances.
     bool m_isSimulated = false, m_isFilling = false;
 };
 

@@ -1,7 +1,7 @@
 #pragma once
 
-// Plays variations of an exercise (lab/pilot/variation_run.h) on a thread of its own: on the lab's thread they would
-// make a lab on real time late. It works in short pieces, so that a page with one thread goes on painting.
+// Simulates variations of an exercise (lab/pilot/variation_run.h) on a worker thread, because on the lab's thread they
+// would delay a real-time lab. It works in short time slices, so that a single-threaded web page keeps painting.
 
 #include "gui/kit/platform/engine_thread.h"
 #include "lab/pilot/variation_run.h"
@@ -22,7 +22,8 @@ public:
     using QObject::QObject;
     ~VariationPlayer() override;
 
-    /// Answered by played or failed, unless another one is asked for before that.
+    /// Starts simulating `variation`. Emits played() or failed(), unless it is cancelled or superseded by another call
+    /// first.
     void play(const lab::Variation& variation);
     void cancel() { ++m_wanted; }
 
@@ -31,14 +32,14 @@ Q_SIGNALS:
     void failed(const QString& why);
 
 private:
-    // On the other thread.
+    // These run on the worker thread. `requestId` identifies the call of play().
     void begin(const lab::Variation& variation, quint64 number);
     void work(const std::shared_ptr<lab::VariationRun>& run, quint64 number);
     void answer(const Result<PlayedVariationPtr>& result, quint64 number);
 
     std::atomic<quint64> m_wanted = 0;
     QObject* m_worker = nullptr;
-    std::unique_ptr<EngineThread> m_thread; ///< from the first variation on
+    std::unique_ptr<EngineThread> m_thread; ///< Created by the first call of play().
 };
 
 } // namespace halab::app

@@ -27,7 +27,7 @@ VariationView::VariationView(QWidget* parent)
 {
     setObjectName(QStringLiteral("variation"));
     m_picture->setReadOnly(true);
-    m_picture->setMinimumSize(1, 1); // it must not keep a window from getting smaller
+    m_picture->setMinimumSize(1, 1); // The view must not prevent the window from shrinking.
     auto* column = new QVBoxLayout(this);
     column->setContentsMargins(0, 0, 0, 0);
     column->setSpacing(0);
@@ -80,7 +80,7 @@ void VariationView::showPlayed(const PlayedVariationPtr& played, const Texts& te
     m_state.add(played->events);
     m_reader.clear();
     for (const auto& event : played->events) {
-        if (event.kind != kind::stepStarted && event.kind != kind::stepPassed) // they are not the student's steps
+        if (event.kind != kind::stepStarted && event.kind != kind::stepPassed) // These are not the student's steps.
             m_reader.take(event);
     }
     m_title->setText(tr("Simulation: %1").arg(texts.title));
@@ -91,7 +91,7 @@ void VariationView::showPlayed(const PlayedVariationPtr& played, const Texts& te
 void VariationView::play()
 {
     m_summary->setText(m_texts.question.isEmpty() ? m_texts.title : m_texts.question);
-    m_details->setText(QStringLiteral(" ")); // the picture stays where it is
+    m_details->setText(QStringLiteral(" ")); // Keeps the line's height, so the topology view does not move.
     m_play->setText(tr("Skip to the end"));
     m_playing.start();
     m_frames.start();
@@ -107,7 +107,8 @@ void VariationView::advance()
     if (moment >= end)
         return showEnd();
     showMoment(moment);
-    m_picture->showMessages(messagesAt(m_played->events, moment + pastMessageTime)); // it lands as its effect appears
+    // A message arrives just as its effect appears.
+    m_picture->showMessages(messagesAt(m_played->events, moment + pastMessageTime));
 }
 
 void VariationView::showEnd()

@@ -1,7 +1,7 @@
 #pragma once
 
-// A variation that was played, as the calm view shows a lab: the picture, and its story below. Nothing can be done to
-// its nodes.
+// Shows a simulated variation in the layout of the calm view: the topology view, with the story below it. Its nodes are
+// read-only.
 
 #include "gui/views/topology/state_history.h"
 #include "gui/workspace/runs/variation_player.h"
@@ -25,15 +25,15 @@ class VariationView : public QWidget {
 public:
     struct Texts {
         QString title;
-        QString question; ///< stands in the place of the outcome while it plays
-        QString back; ///< the button that leaves
+        QString question; ///< Shown instead of the outcome during playback.
+        QString back; ///< Label of the button that leaves the view.
     };
 
     explicit VariationView(QWidget* parent);
 
-    /// Its end.
+    /// Loads `played` and shows its final state.
     void showPlayed(const PlayedVariationPtr& played, const Texts& texts);
-    /// From its beginning, and faster than the lab's time if it is long.
+    /// Plays the variation from its beginning. A long one is played faster than lab time.
     void play();
     bool isPlaying() const { return m_frames.isActive(); }
 
@@ -43,7 +43,7 @@ public:
 
 Q_SIGNALS:
     void backWanted();
-    void ended(const QString& outcome); ///< its end is shown
+    void ended(const QString& outcome); ///< Emitted when the final state is shown.
 
 protected:
     void keyPressEvent(QKeyEvent* event) override;
@@ -57,7 +57,7 @@ private:
     void showEnd();
 
     PlayedVariationPtr m_played;
-    lab::SnapshotPtr m_shown; ///< one of its frames
+    lab::SnapshotPtr m_shown; ///< The frame of m_played that is on screen.
     Texts m_texts;
     StateHistory m_state;
     lab::StoryReader m_reader;

@@ -67,7 +67,8 @@ void Variations::play(int index, std::optional<std::size_t> value, const Variati
         .value = value});
 }
 
-/// The slider keeps the keyboard, and shows the end at once. A “What if” is watched from its beginning.
+/// Shows a finished simulation. A slider keeps the keyboard focus and shows the final state at once. A “What if” is
+/// played from its beginning.
 void Variations::show(const PlayedVariationPtr& played)
 {
     if (!m_view) {
@@ -81,7 +82,7 @@ void Variations::show(const PlayedVariationPtr& played)
         return m_guide.showSliderOutcome(m_slider, shownText(played->summary));
     }
     m_panes.showPage(QStringLiteral("picture"));
-    const QSignalBlocker unsaid(m_view); // its end comes later
+    const QSignalBlocker unsaid(m_view); // The outcome is announced when playback ends.
     m_view->showPlayed(played, m_texts);
     m_view->play();
     m_view->backButton()->setFocus(Qt::OtherFocusReason);

@@ -1,7 +1,7 @@
 #pragma once
 
-// A step's slider and a “What if” in the calm view: has the variation played, and shows it beside the guide in the
-// place of the student's lab. That lab is asked nothing and told nothing, and comes back with the next step.
+// Handles a step's slider and the “What if” forks in the calm view. It has the variation simulated, and shows it beside
+// the guide instead of the student's lab. That lab is not affected, and is shown again when the step changes.
 
 #include "gui/workspace/runs/variation_view.h"
 
@@ -21,10 +21,10 @@ class Variations : public QObject {
 public:
     Variations(const LabAccess& lab, GuidePanel& guide, LabPanes& panes);
 
-    void playFork(int index); ///< of GuideView::forks
-    /// The student's lab is shown again.
+    void playFork(int index); ///< Plays the “What if” at `index` in GuideView::forks.
+    /// Cancels or hides the variation and shows the student's lab again.
     void close();
-    VariationView* view() const { return m_view; } ///< null before the first one
+    VariationView* view() const { return m_view; } ///< nullptr until the first variation is shown.
 
 Q_SIGNALS:
     void said(const QString& outcome);
@@ -32,6 +32,7 @@ Q_SIGNALS:
 
 private:
     void playValue(int step, int value);
+    /// Starts a simulation. With a slider `value`, `index` is the slider's step; otherwise it is the index of a fork.
     void play(int index, std::optional<std::size_t> value, const VariationView::Texts& texts);
     void show(const PlayedVariationPtr& played);
     void goBack();
@@ -41,9 +42,9 @@ private:
     LabPanes& m_panes;
     VariationPlayer m_player;
     VariationView* m_view = nullptr;
-    VariationView::Texts m_texts; ///< of the one that was asked for last
-    int m_slider = -1; ///< its step; -1: it is a fork
-    int m_shownStep = -1; ///< by the guide
+    VariationView::Texts m_texts; ///< Texts of the most recently requested variation.
+    int m_slider = -1; ///< The step whose slider requested that variation; -1 for a fork.
+    int m_shownStep = -1; ///< The step that the guide is showing.
 };
 
 } // namespace halab::app

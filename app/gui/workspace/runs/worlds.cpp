@@ -18,12 +18,12 @@ namespace halab::app {
 
 namespace worlds_detail {
 
-/// What a world is called, and what is said about it. For the translators these are texts of Worlds.
+/// The user-visible texts of a world. Their translation context is Worlds.
 struct World {
     const char* runtime;
-    const char *entry, *entryTip; ///< in the menu
+    const char *entry, *entryTip;
     const char *badge, *name, *badgeTip;
-    const char *question, *about, *agree; ///< before a lab goes there
+    const char *question, *about, *agree; ///< Texts of the dialog that confirms a switch to this world.
 };
 
 constexpr std::array<World, 3> worlds{{
@@ -118,7 +118,7 @@ void Worlds::askForChange() { askFor(m_controller.isSimulated() && hasWorld("loo
 
 void Worlds::askFor(const std::string& runtime)
 {
-    showRuntime(m_controller.options().runtime); // until the student agrees
+    showRuntime(m_controller.options().runtime); // Keep the current world checked until the student agrees.
     if (links::isFromLink(m_controller.options()))
         return tell(m_badge->window(), tr("A link runs only in the simulated world."));
     const auto snapshot = m_controller.snapshot();

@@ -13,7 +13,8 @@ namespace halab::app {
 
 class LabController;
 
-/// The badge in the lab's head: in which world its nodes live, and the way into the others.
+/// Controls the badge in the lab's header that shows in which world the nodes run, and its menu for switching to
+/// another world.
 class Worlds : public QObject {
     Q_OBJECT
 
@@ -22,9 +23,10 @@ public:
 
     QMenu* menu() const { return m_menu; }
     void showRuntime(const std::string& runtime);
-    /// Says what changes and what it costs; changeWanted follows if the student agrees. From the simulated world it
-    /// leads to real sockets, from the others to the simulated one.
+    /// Calls confirmSwitchTo() with the loopback world if the lab is simulated and loopback is available, otherwise
+    /// with the simulated world.
     void askForChange();
+    /// Explains what switching to `runtime` changes and what is lost. Emits switchRequested() if the student agrees.
     void askFor(const std::string& runtime);
 
 Q_SIGNALS:
@@ -34,7 +36,7 @@ private:
     LabController& m_controller;
     QToolButton* m_badge;
     QMenu* m_menu;
-    std::map<std::string, QAction*> m_entries; ///< by runtime
+    std::map<std::string, QAction*> m_entries;
 };
 
 } // namespace halab::app
