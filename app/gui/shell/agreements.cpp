@@ -22,11 +22,12 @@ Agreement::Agreement(const lab::Exercise& exercise)
 {
     QCryptographicHash hash(QCryptographicHash::Sha256);
     const auto add = [&](const std::string& text) {
-        hash.addData(QByteArray::number(qulonglong(text.size())) + ':'); // where one text ends is part of the content
+        // the length prefix makes the boundaries part of the hash
+        hash.addData(QByteArray::number(qulonglong(text.size())) + ':');
         hash.addData(QByteArray::fromStdString(text));
     };
     add(exercise.text);
-    add(exercise.timing); // it changes configurations
+    add(exercise.timing); // the timing affects the configurations
     for (const auto& node : exercise.nodes) {
         for (const auto& [path, text] : node.originalFiles) {
             add(path);

@@ -9,15 +9,16 @@
 
 namespace halab::app {
 
-/// What the student has agreed to when opening a lab from elsewhere. It holds for exactly what was opened: a lab whose
-/// files have changed is another one.
+/// Stores the network access that the student granted to an external lab. The consent is tied to a hash of the lab's
+/// content, so it no longer applies once the files change.
 class Agreement {
 public:
     explicit Agreement(const lab::Exercise& exercise);
 
+    /// Returns the network access granted earlier, or std::nullopt if there is no saved consent.
     std::optional<Reach> remembered() const;
     void remember(Reach reach) const;
-    /// A short name of the content, to keep apart labs that call themselves the same.
+    /// Returns a short hash of the content, which distinguishes labs with the same name.
     QString shortName() const { return m_digest.left(8); }
 
 private:

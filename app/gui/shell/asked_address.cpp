@@ -21,17 +21,18 @@ struct AddressText {
     Q_DECLARE_TR_FUNCTIONS(AskedAddress)
 };
 
-/// In the order in which they are written.
+/// The string parameters and their members, in output order.
 constexpr std::array<std::pair<const char*, QString AskedAddress::*>, 7> fields{{{"lab", &AskedAddress::lab},
     {"page", &AskedAddress::page}, {"language", &AskedAddress::language}, {"theme", &AskedAddress::theme},
     {"timing", &AskedAddress::timing}, {"speed", &AskedAddress::speed}, {"class", &AskedAddress::classPlace}}};
 
-/// A value as the program spells it, or else what would be right.
+/// The result of validating one parameter: its canonical spelling in `text`, or an empty `text` and `advice` for the
+/// user.
 struct Value {
     QString text = {}, advice = {};
 };
 
-/// Mail programs and social networks add these to every link.
+/// Returns true for the tracking parameters that mail programs and social networks add to links.
 bool isTracking(const QString& name)
 {
     static const QRegularExpression names(QStringLiteral(
@@ -47,6 +48,7 @@ QString quoted(const QString& text)
     return shownLine(text.size() > shownMax ? text.left(shownMax) + u'…' : text);
 }
 
+/// Returns a "Did you mean" message with the candidate closest to `word`, or `fallback` if none is close.
 QString guess(const QString& word, const QStringList& words, const QString& otherwise)
 {
     const auto meant = likelyWord(word.toLower(), words);
@@ -69,7 +71,8 @@ Value speedOf(QString value)
     return {.advice = AddressText::tr("Use a number from %1 to %2.").arg(lab::speedMin).arg(lab::speedMax)};
 }
 
-/// A single word that is no code could be a machine's name, but is more likely a mistake.
+/// Validates a join code or class address. Rejects a single word that is not a code: it could be a host name, but is
+/// more likely a typo.
 Value classOf(const QString& value)
 {
     const auto place = classroom::placeOf(value.toStdString());
@@ -108,7 +111,8 @@ Value valueOf(const QString& name, const QString& value, const AddressChoices& c
     return oneOf(value, timings);
 }
 
-/// Why it is ignored; empty where it is taken.
+/// Validates one parameter and stores it in `parameters`. Returns the reason for ignoring it, or an empty string on
+/// success.
 QString take(AskedAddress& asked, const QString& name, const QString& value, const AddressChoices& choices)
 {
     if (value.size() > parameterLettersMax)
@@ -139,7 +143,7 @@ AskedAddress readAddress(const QString& query, const AddressChoices& choices)
     auto parts = QString(query).replace(QStringLiteral("&amp;"), QStringLiteral("&")).split(u'&', Qt::SkipEmptyParts);
     parts.removeIf([&](const QString& part) { return detail::isTracking(nameOf(part)); });
     std::ranges::stable_partition(
-        parts, [&](const QString& part) { return nameOf(part) == u"lab"; }); // timings are its
+        parts, [&](const QString& part) { return nameOf(part) == u"lab"; }); // the valid timings depend on the lab
     AskedAddress asked;
     for (const auto& part : parts.mid(0, parametersMax)) {
         const auto name = nameOf(part), value = detail::decoded(part.section(u'=', 1));
@@ -153,7 +157,7 @@ AskedAddress readAddress(const QString& query, const AddressChoices& choices)
             why = detail::take(asked, name, value, choices);
         if (why.isEmpty())
             taken << name;
-        else // the value of somebody else's parameter may be a secret
+        else // don't show the value of an unknown parameter, which may be a secret
             asked.ignored << AddressText::tr("“%1” in the address was ignored. %2")
                                  .arg(detail::quoted(isKnown ? name + u'=' + value : name), why);
     }

@@ -1,7 +1,7 @@
 #pragma once
 
-// What the address of the page asks for: ?lab=silence-sync&language=de. Pure: whatever is wrong in it is ignored, and
-// has a sentence.
+// Parses and formats the query of the web page's URL, such as ?lab=silence-sync&language=de. The functions have no side
+// effects. Each invalid parameter is ignored and produces a warning.
 
 #include <QMap>
 #include <QString>
@@ -9,28 +9,29 @@
 
 namespace halab::app {
 
-/// What there is to ask for.
+/// The valid values of the URL parameters that depend on the installation.
 struct AddressChoices {
-    QStringList languages; ///< their codes
-    QMap<QString, QStringList> labs = {}; ///< by their ids, each with its timings
-    QMap<QString, QString> folders = {}; ///< their ids by the names of their folders, in lower case
+    QStringList languages; ///< Language codes.
+    QMap<QString, QStringList> labs = {}; ///< Maps each lab ID to the lab's timings.
+    QMap<QString, QString> folders = {}; ///< Maps lower-case folder names to lab IDs.
 };
 
-/// Empty: not asked for.
+/// The validated parameters of the page's URL. A string is empty if its parameter is absent or invalid.
 struct AskedAddress {
     QString lab;
-    QString page; ///< "clusters", "cluster" or "own-lab": places that have no name of their own
+    QString page; ///< "clusters", "cluster" or "own-lab": the pages that have no lab ID.
     QString language, theme, timing, speed;
+    /// Join code or address of a class.
     QString classPlace;
     bool embed = false;
-    QStringList ignored; ///< sentences, in the language that is spoken now
+    QStringList ignored; ///< One message per ignored parameter, in the current UI language.
 };
 
 inline constexpr int parametersMax = 40, parameterLettersMax = 300;
 
-/// `query` is encoded, without the ?.
+/// Parses `query`, which is percent-encoded and has no leading "?".
 AskedAddress readAddress(const QString& query, const AddressChoices& choices);
-/// The same as a query again, without what was ignored.
+/// Formats the parameters as a query string. Ignored parameters are left out.
 QString queryOf(const AskedAddress& asked);
 
 } // namespace halab::app

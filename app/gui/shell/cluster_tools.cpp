@@ -56,7 +56,7 @@ ClusterTools::ClusterTools(LabController& controller, RunPanes& panes, QWidget* 
     });
     connect(m_fire, &FirePanel::closeWanted, this, [this] {
         showFire(false);
-        // Not to the picture: what somebody goes on writing after Esc would stop a node there.
+        // Don't focus the topology view: if the user keeps typing after Esc, a key could stop a node there.
         const auto* tabs = m_panes.inspector()->tabs();
         if (auto* tab = tabs->button(tabs->current()))
             tab->setFocus(Qt::OtherFocusReason);

@@ -1,7 +1,8 @@
 #pragma once
 
-// What the page of a lab has for a cluster of one's own, which has no steps: further nodes and findings in the guide's
-// place, "Fire an alert" in the inspector's. It also knows of every lab what would be lost with it.
+// The lab page's tools for a user's own cluster, which has no steps. A panel for adding nodes and viewing findings
+// replaces the guide, and "Fire an alert" can replace the inspector. Also tracks unsaved work, for exercises as well as
+// clusters.
 
 #include "exercise/redesign.h"
 #include "exercise/snapshot.h"
@@ -20,42 +21,47 @@ class LabController;
 class RunPanes;
 struct ClusterStart;
 
+/// Connects the cluster-editing panels to the running lab, and tracks whether the lab has unsaved work.
 class ClusterTools : public QObject {
     Q_OBJECT
 
 public:
-    /// The page shows panel() in the place of the guide, `left`.
+    /// `left` is the guide's pane, in which the lab page shows panel() instead of the guide.
     ClusterTools(LabController& controller, RunPanes& panes, QWidget* left);
 
+    /// Enables the tools for a newly opened cluster.
     void begin(const ClusterStart& cluster);
+    /// Resets the tools when the same cluster is restarted.
     void beginAgain();
-    /// An exercise is opened: nothing of all this is there.
+    /// Disables the cluster tools. Called when an exercise is opened.
     void leave();
+    /// Returns true if the open lab is a user's own cluster, not an exercise.
     bool isCluster() const { return m_isCluster; }
-    /// Since the cluster began: a file, a flag or a node. Text that no node has been given counts, too.
+    /// Returns true if a file, a flag or a node has changed since the cluster started. Edits that are not applied yet
+    /// count too.
     bool isChanged() const { return m_isChanged || hasUnsentText(); }
-    /// Whether work would be lost if the lab ended now: changes of a cluster that nobody has saved, or those that a
-    /// student has made in the current step of an exercise.
+    /// Returns true if closing the lab would lose work: unsaved changes to a cluster, or the student's changes in the
+    /// current step of an exercise.
     bool hasWork() const;
     void noteSaved() { m_isUnsaved = false; }
-    /// Somebody has been asked, and leaves.
+    /// Records that the user has agreed to discard the unsaved work.
     void letGo() { m_isLetGo = true; }
 
     void showSnapshot(const lab::SnapshotPtr& snapshot);
-    /// "Fire an alert" in the inspector's place, or the inspector again.
+    /// Shows the "Fire an alert" panel instead of the inspector, or switches back.
     void showFire(bool on);
-    /// Adds to a node's menu what can be done to it here.
+    /// Adds the move and remove actions to a node's context menu. Does nothing in an exercise.
     void fillMenu(QMenu* menu, const QString& node);
 
     ClusterPanel* panel() const { return m_panel; }
     FirePanel* firing() const { return m_fire; }
 
 Q_SIGNALS:
-    void filesWanted(); ///< others than those of this cluster
+    void filesWanted(); ///< The user wants to open the files of another cluster.
     void said(const QString& message);
     void undoOffered(const QString& message, const std::function<void()>& undo);
     void fireShown(bool on);
-    void kindChanged(bool isCluster); ///< another lab begins, or the same anew
+    void kindChanged(bool isCluster); ///< Emitted whenever a lab is opened or restarted.
 
 private:
     void setCluster(bool isCluster);
@@ -63,6 +69,7 @@ private:
     bool hasUnsentText() const;
     void addNode(lab::NodeKind kind);
     void removeNode(const QString& node);
+    /// Applies a change to the machines or zones and offers to undo it.
     void redesign(const lab::Redesign& change);
 
     LabController& m_controller;
@@ -71,7 +78,8 @@ private:
     FirePanel* m_fire;
     lab::SnapshotPtr m_snapshot;
     bool m_isCluster = false, m_isChanged = false, m_isUnsaved = false;
-    int m_step = -1; ///< of an exercise: what was changed in an earlier one is played again
+    /// Current step of the exercise. Changes in earlier steps are replayed on resume, so they are not unsaved work.
+    int m_step = -1;
     bool m_isFinished = false, m_isLetGo = false;
 };
 

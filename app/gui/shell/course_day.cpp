@@ -23,11 +23,12 @@ namespace halab::app {
 
 namespace {
 
-/// What this machine's student has finished; in a class, since the seat was taken: others may have worked here before.
+/// Builds the certificate from the exercises finished on this machine. In a class, only those finished since the
+/// student joined count, because others may have used the machine before.
 Certificate ownCertificate(const QList<LabInfo>& labs, const KeptSeat& seat)
 {
     const bool isInClass = seat.isFresh(QDateTime::currentDateTime());
-    const bool isShared = isInClass && seat.sharesMachine(); // then the start page has the points of several
+    const bool isShared = isInClass && seat.sharesMachine(); // if so, the local progress mixes several students' points
     Certificate certificate{.name = seat.name, .course = seat.course, .from = {}, .to = {}, .exercises = {}};
     for (const auto& lab : labs) {
         auto progress = LabProgress::load(lab.id);
@@ -111,7 +112,7 @@ void CourseDay::savePapers()
         return;
     const auto save = [this, desk](const QString& folder) {
         if (!desk->isOpen())
-            return; // meanwhile
+            return; // the class was closed while the dialog was open
         if (const auto saved = desk->savePapers(folder); !saved)
             return tell(
                 m_pages.window(), tr("Could not save the certificates: %1").arg(shownText(saved.error().toString())));

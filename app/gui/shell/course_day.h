@@ -1,6 +1,6 @@
 #pragma once
 
-// What goes on around the exercises of a course day: the teacher's plan, and what everybody takes home.
+// The actions that accompany a day of teaching: the teacher's plan, the certificates and the class report.
 
 #include <QObject>
 
@@ -15,13 +15,13 @@ class CourseDay : public QObject {
 public:
     CourseDay(Teaching& teaching, WindowPages& pages);
 
-    /// Asks for the plan of the day, and keeps it.
+    /// Opens the dialog for editing the day's plan, and saves the result.
     void plan();
-    /// The next exercise of the plan for the whole class, or a break.
+    /// Starts the next item of the plan, an exercise or a break, for the whole class.
     void beginNext();
-    /// The teacher's: a certificate for each student and the report of the class, in a folder.
+    /// Asks the teacher for a folder and saves every student's certificate and the class report in it.
     void savePapers();
-    /// The student's own.
+    /// Lets the student save their own certificate as a PDF.
     void saveCertificate();
 
 private:

@@ -15,7 +15,7 @@ DropNote::DropNote(QWidget* window)
 
 void DropNote::show(const QString& what)
 {
-    constexpr double wide = 40, high = 9; // letters
+    constexpr double wide = 40, high = 9;
     setVisible(!what.isEmpty());
     if (what.isEmpty())
         return;

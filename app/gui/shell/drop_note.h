@@ -4,13 +4,13 @@
 
 namespace halab::app {
 
-/// Over the middle of the window while files are dragged: what dropping them does.
+/// An overlay in the middle of the window that explains, during a drag, what dropping the files will do.
 class DropNote : public QLabel {
     Q_OBJECT
 
 public:
     explicit DropNote(QWidget* window);
-    /// Empty: nothing is dragged.
+    /// Shows `text`, or hides the overlay if it is empty.
     void show(const QString& what);
 };
 

@@ -1,7 +1,7 @@
 #pragma once
 
-// The window under ?embed (gui/kit/platform/frame.h): the panes of a run without its head, and one low bar below them.
-// Where the start page would be, it says what the address lacks.
+// The window's content when it is embedded in another page with ?embed (gui/kit/platform/frame.h): the panes of a run
+// without their header, above a slim control bar. Instead of the start page, it shows what is missing from the URL.
 
 #include <QWidget>
 
@@ -17,10 +17,10 @@ class EmbeddedView : public QWidget {
     Q_OBJECT
 
 public:
-    /// Takes the pages.
+    /// Reparents `pages` into this widget.
     EmbeddedView(LabController& controller, WindowPages& pages, QWidget* parent);
 
-    /// A link is being opened: it is too early to say that there is nothing to show.
+    /// Hides the "nothing to show" message while a link is being opened.
     void setWaiting(bool on);
 
 private:
@@ -31,6 +31,7 @@ private:
 
     LabController& m_controller;
     WindowPages& m_pages;
+    /// Shown if the URL names nothing to open.
     QWidget* m_lack;
     RunHead* m_bar;
     QToolButton* m_pause = nullptr;

@@ -9,20 +9,21 @@ class LabOpener;
 class StoryPage;
 class WindowPages;
 
-/// Why notifications came, or none: of the nodes that run here, or from logs and snapshots of other Alertmanagers.
+/// Opens the story page, which explains why notifications were or were not sent. Its input is either the running lab or
+/// the logs and snapshots of external Alertmanagers.
 class Explainer : public QObject {
     Q_OBJECT
 
 public:
     Explainer(WindowPages& pages, LabOpener& labs);
 
-    /// Of the lab that runs; of this group and receiver, and the notification received then, if they are named. Without
-    /// a lab it asks for logs.
+    /// Explains the running lab. If given, `group`, `receiver` and the time `received` select one notification. Asks
+    /// for log files if no lab is shown.
     void explain(const QString& group = {}, const QString& receiver = {}, const QString& received = {});
-    /// Logs and snapshots, or folders with them.
+    /// Explains the logs and snapshots in `paths`, which may be files or folders.
     void openLogs(const QStringList& paths);
     void chooseLogs();
-    StoryPage* page(); ///< made when it is first asked for
+    StoryPage* page(); ///< Returns the story page, creating it on first use.
 
 private:
     void show();

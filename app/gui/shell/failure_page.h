@@ -8,7 +8,7 @@ namespace halab::app {
 
 class WrapLabel;
 
-/// In the picture's place: why a lab cannot run, and the ways on.
+/// Replaces the topology view if a lab cannot run. Shows the error, with buttons to retry or return to the start page.
 class FailurePage : public QWidget {
     Q_OBJECT
 

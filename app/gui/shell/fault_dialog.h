@@ -1,10 +1,13 @@
 #pragma once
 
+// The dialog for faults that take a parameter.
+
 #include "gui/shell/fault_menu.h"
 
 namespace halab::app {
 
-/// Asks for the one value that a fault takes, and performs the command with it. A wrong one is refused in the dialog.
+/// Opens a dialog for the fault's parameter, then calls `perform` with the completed command. The dialog rejects
+/// invalid values.
 void askForValue(QWidget* parent, const lab::Fault& fault, const lab::LabCommand& command, const Perform& perform);
 
 } // namespace halab::app

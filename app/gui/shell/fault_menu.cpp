@@ -21,7 +21,7 @@ struct FaultText {
     Q_DECLARE_TR_FUNCTIONS(FaultMenu)
 };
 
-/// The ways in which a link can be bad without being cut, each of both directions.
+/// A menu entry that degrades a link in both directions without cutting it.
 struct Weather {
     const char* text;
     LinkFaults faults;
@@ -40,7 +40,7 @@ const std::array<Weather, 3>& weathers()
 
 QIcon icon(Symbol symbol) { return symbolIcon(symbol, Theme::instance().colors().text); }
 
-/// Each entry has a letter of its own.
+/// Marks the first letter of `label` that is not in `taken` as its mnemonic, and adds that letter to `taken`.
 QString withLetter(const QString& label, QString& taken)
 {
     const auto isFree = [&](QChar c) { return c.isLetter() && !taken.contains(c, Qt::CaseInsensitive); };
@@ -51,7 +51,7 @@ QString withLetter(const QString& label, QString& taken)
     return QString(label).insert(at - label.begin(), u'&');
 }
 
-/// The rows of the table that are wanted, and that can be done now to what `to` names.
+/// Adds an action for each fault that passes `filter` and currently applies to the target of `baseCommand`.
 void addFaults(QMenu& menu, const lab::Snapshot& snapshot, const lab::LabCommand& to,
     const std::function<bool(const lab::Fault&)>& isWanted, const Perform& perform)
 {
@@ -71,7 +71,7 @@ void addFaults(QMenu& menu, const lab::Snapshot& snapshot, const lab::LabCommand
         QObject::connect(action, &QAction::triggered, &menu, [&menu, &fault, asks, perform, command] {
             if (!asks)
                 return perform(command);
-            QWidget* owner = &menu; // menus go when they close
+            QWidget* owner = &menu; // a menu cannot own the dialog, because it is deleted when it closes
             while (qobject_cast<QMenu*>(owner) != nullptr)
                 owner = owner->parentWidget();
             askForValue(owner, fault, command, perform);
@@ -85,8 +85,8 @@ void fillLinkMenu(QMenu& menu, const lab::Snapshot& snapshot, const std::string&
     bool cutThere = false, cutBack = false, bad = false;
     for (const auto& link : snapshot.links) {
         const bool there = link.from == one && link.to == other, back = link.from == other && link.to == one;
-        const bool isWhole = link.layer != lab::LinkLayer::Gossip; // answers come back on it
-        const bool isCut = link.cut && !link.isOneWay; // one that is cut one way can still be cut both ways
+        const bool isWhole = link.layer != lab::LinkLayer::Gossip; // responses travel back over the same link
+        const bool isCut = link.cut && !link.isOneWay; // a link that is cut one way can still be cut both ways
         cutThere = cutThere || (isCut && (there || (back && isWhole)));
         cutBack = cutBack || (isCut && (back || (there && isWhole)));
         bad = bad || ((there || back) && (link.degraded || link.isOneWay || !link.blocked.empty()));
@@ -122,7 +122,7 @@ void fillLinkMenu(QMenu& menu, const lab::Snapshot& snapshot, const std::string&
             {oneWay(one, other, weather.faults), oneWay(other, one, weather.faults)});
 }
 
-/// A menu that goes when it closes.
+/// Creates a menu that deletes itself when closed.
 QMenu* makeMenu(QWidget* parent, const QString& name, const QString& accessibleName)
 {
     auto* menu = new QMenu(parent);

@@ -1,6 +1,7 @@
 #pragma once
 
-// The menus over a node, a link, a machine and a zone: what can be done there now, from the lab's table of faults.
+// Context menus for nodes, links, machines and zones. They offer the entries of the lab's fault table that currently
+// apply.
 
 #include "cluster/nodes/faults.h"
 #include "exercise/snapshot.h"
@@ -13,14 +14,16 @@ class QWidget;
 
 namespace halab::app {
 
+/// Callback that executes the command chosen in a menu.
 using Perform = std::function<void(const lab::LabCommand&)>;
 
-/// Null where there is no such node. The menu deletes itself when it closes.
+/// Creates a node's context menu, which deletes itself when closed. Returns nullptr for an unknown node or a guest.
 QMenu* makeNodeMenu(const lab::Snapshot& snapshot, const QString& node, QWidget* parent, const Perform& perform);
-/// What can be done to what passes between two nodes.
+/// Creates the context menu for the link between two nodes. It deletes itself when closed.
 QMenu* makeLinkMenu(
     const lab::Snapshot& snapshot, const QString& one, const QString& other, QWidget* parent, const Perform& perform);
-/// Adds what can be done to a machine or a zone now, as `target` says. Nothing where there is no such one.
+/// Adds the currently applicable faults for the machine or zone `name`; `target` says which of the two it is. Adds none
+/// if it does not exist.
 void fillPlaceMenu(QMenu& menu, const lab::Snapshot& snapshot, lab::Fault::Target target, const QString& place,
     const Perform& perform);
 

@@ -26,7 +26,7 @@ namespace halab::app {
 
 namespace {
 
-/// Files on this machine; empty if there is anything else among them.
+/// Returns the local paths in `data`. Returns an empty list if any URL is not a local file, or if there are too many.
 QStringList pathsIn(const QMimeData& data)
 {
     constexpr qsizetype pathsMax = 200;
@@ -44,14 +44,14 @@ bool isRecording(const QStringList& paths) { return paths.size() == 1 && isRecor
 bool isProgress(const QStringList& paths) { return paths.size() == 1 && ProgressFile::isOne(paths.front()); }
 bool isLinkFile(const QStringList& paths) { return paths.size() == 1 && linkInFile(paths.front().toStdString()); }
 
-/// What Alertmanagers leave behind, by their names: another page tells what they say.
+/// Returns true if all paths are named like Alertmanager logs or snapshots, which the story page explains.
 bool areLogs(const QStringList& paths)
 {
     return !paths.isEmpty() &&
         std::ranges::all_of(paths, [](const QString& path) { return explain::isNamedLikeALog(path.toStdString()); });
 }
 
-/// What dropping them does; empty: nothing can be done with them.
+/// Returns a description of what dropping `paths` will do, or an empty string if they cannot be opened.
 QString offerFor(const QStringList& paths)
 {
     return isRecording(paths) ? FileOpener::tr("Open this recording")
@@ -79,7 +79,6 @@ FileOpener::FileOpener(WindowPages& pages, LabOpener& labs, RunFiles& runs, Expl
     connect(pages.lab(), &LabPage::filesWanted, this, &FileOpener::chooseFiles);
 }
 
-/// Where a mistake in them is told: the lab that runs, or the page of clusters.
 void FileOpener::showPlace()
 {
     if (m_pages.currentWidget() != m_pages.cluster() && !m_labs.isLabOpen())
@@ -111,7 +110,8 @@ void FileOpener::open(const QStringList& paths)
     m_pages.cluster()->open(paths);
 }
 
-/// What is dropped by accident ends nothing that runs. Where work would be lost, that is asked anyway.
+/// Asks for confirmation so that an accidental drop cannot close the running lab, unless the unsaved-work prompt will
+/// appear anyway.
 void FileOpener::openDropped(const QStringList& paths)
 {
     const auto open = [this, paths] { this->open(paths); };
@@ -138,7 +138,7 @@ bool FileOpener::eventFilter(QObject* watched, QEvent* event)
         const auto what = offerFor(pathsIn(*drag->mimeData()));
         offer(what);
         if (what.isEmpty())
-            drag->ignore(); // before it is dropped
+            drag->ignore(); // reject it before the drop
         else
             drag->acceptProposedAction();
         return true;
@@ -152,7 +152,8 @@ bool FileOpener::eventFilter(QObject* watched, QEvent* event)
         drop->acceptProposedAction();
         const auto paths = pathsIn(*drop->mimeData());
         QMetaObject::invokeMethod(
-            this, [this, paths] { openDropped(paths); }, Qt::QueuedConnection); // the other program waits
+            // queued, because the drag source blocks until we return
+            this, [this, paths] { openDropped(paths); }, Qt::QueuedConnection);
         return true;
     }
     default:

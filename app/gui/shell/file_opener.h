@@ -12,15 +12,16 @@ class ProgressFile;
 class RunFiles;
 class WindowPages;
 
-/// Files that somebody chooses, or drops on the window: those of a cluster or a lab, also as a zip, a recording,
-/// logs, or progress.
+/// Opens files that the user selects or drops on the window: cluster or lab files (also zipped), a recording, logs, or
+/// saved progress.
 class FileOpener : public QObject {
     Q_OBJECT
 
 public:
     FileOpener(WindowPages& pages, LabOpener& labs, RunFiles& runs, Explainer& explainer);
 
-    /// Files and folders that say how Prometheus and Alertmanager are run, a lab, a recording, logs, or progress.
+    /// Detects what `paths` contain and opens them: a Prometheus and Alertmanager deployment, a lab, a recording, logs,
+    /// or saved progress.
     void open(const QStringList& paths);
     void chooseFiles();
     void chooseFolder();
@@ -31,6 +32,8 @@ protected:
 
 private:
     void openDropped(const QStringList& paths);
+    /// Switches to the cluster page unless a lab is open. Errors in the opened files are shown on one of those two
+    /// pages.
     void showPlace();
     void offer(const QString& what);
 

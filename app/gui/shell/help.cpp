@@ -25,7 +25,7 @@ struct WindowHelp {
     Q_DECLARE_TR_FUNCTIONS(WindowHelp)
 };
 
-/// On the pages where no lab runs.
+/// Returns the F1 help for a page other than a running lab.
 Here hereOutside(const QWidget* page, const QList<LabInfo>& labs)
 {
     if (qobject_cast<const ExportPage*>(page))
@@ -121,7 +121,7 @@ void showKeys(QWidget* window)
         "<tr><td><b>Ctrl+Shift+L</b></td><td>explain notifications from the logs of your own "
         "Alertmanagers</td></tr>"
         "</table>");
-    if (!can(Ability::Windows)) // nothing is presented there
+    if (!can(Ability::Windows)) // presenting needs multiple windows
         keys.remove(QRegularExpression(QStringLiteral("<tr><td><b>F5</b>.*?</tr>")));
     showOwnPage(window, WindowHelp::tr("Keyboard shortcuts"), keysHere(keys));
 }

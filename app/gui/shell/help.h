@@ -1,5 +1,7 @@
 #pragma once
 
+// The dialogs of the Help menu.
+
 class QWidget;
 
 namespace halab::app {
@@ -7,7 +9,7 @@ namespace halab::app {
 class LabOpener;
 class WindowPages;
 
-/// F1: where one is, in words.
+/// Shows the F1 help, which describes the current page and what the user can do there.
 void showWhere(const WindowPages& pages, const LabOpener& labs);
 void showKeys(QWidget* window);
 void showAboutQt(QWidget* window);

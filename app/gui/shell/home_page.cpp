@@ -70,7 +70,8 @@ void HomePage::setCourse(const CourseInfo& course)
     {
         const QSignalBlocker quiet(m_levels);
         m_levels->setCurrent(QSettings().value(QStringLiteral("course/level"), QStringLiteral("all")).toString());
-        if (m_levels->button(m_levels->current()) == nullptr || !way().isEmpty()) // not one of ours, or not now
+        // unknown level, or a track is selected
+        if (m_levels->button(m_levels->current()) == nullptr || !way().isEmpty())
             m_levels->setCurrent(QStringLiteral("all"));
     }
     refresh();
@@ -83,7 +84,7 @@ void HomePage::fillTimings()
         : QSettings().value(QStringLiteral("timing"), QStringLiteral("classroom")).toString();
     QStringList timings;
     for (const auto& lab : m_labs)
-        if (lab.isOfCourse() || lab.timings.size() > 1) // else there is nothing to choose
+        if (lab.isOfCourse() || lab.timings.size() > 1) // other labs offer no choice of timing
             timings << lab.timings;
     timings.removeDuplicates();
     const QSignalBlocker quiet(m_timing);
@@ -118,7 +119,7 @@ void HomePage::showNext()
 
 void HomePage::showProgress()
 {
-    // Challenges are extras: they take nothing away from a student who has done all exercises.
+    // Challenges are optional and counted separately, so that the exercises alone give the full score.
     int exercises = 0, challenges = 0, done = 0, solved = 0, points = 0;
     for (int i = 0; i < m_labs.size(); ++i) {
         if (!m_labs[i].isOfCourse())
@@ -128,7 +129,7 @@ void HomePage::showProgress()
         points += m_labs[i].isChallenge ? 0 : std::max(0, m_progress[i].score);
     }
     const auto all = exercises * LabInfo::pointsMax;
-    const QLocale locale(QString::fromStdString(Words::language())); // as the texts are
+    const QLocale locale(QString::fromStdString(Words::language())); // format numbers in the UI language
     m_done->setText(tr("%1 of %2 done").arg(done).arg(exercises));
     m_challenges->setText(solved > 0 ? tr("Challenges: %1 of %2").arg(solved).arg(challenges) : QString());
     m_points->setText(tr("%1 of %2 points").arg(locale.toString(points), locale.toString(all)));
@@ -142,7 +143,7 @@ void HomePage::showProgress()
 void HomePage::search()
 {
     const CourseSearch search(m_labs, m_search->text(), level());
-    const auto ids = m_search->text().trimmed().isEmpty() ? way() : QStringList(); // a search looks everywhere
+    const auto ids = m_search->text().trimmed().isEmpty() ? way() : QStringList(); // a search ignores the track
     const int shown = m_list->showOnly([&](const LabInfo& lab) {
         return search.finds(lab) && (ids.isEmpty() || ids.contains(lab.id) || !lab.isOfCourse());
     });
@@ -170,7 +171,7 @@ void HomePage::focusSearch()
     m_search->selectAll();
 }
 
-/// Enter presses what has the keyboard, as everywhere else on a desktop; Qt does so in dialogs alone.
+/// Makes Enter click the focused button, as desktop users expect. Qt does this only in dialogs.
 void HomePage::keyPressEvent(QKeyEvent* event)
 {
     auto* button = qobject_cast<QAbstractButton*>(QApplication::focusWidget());

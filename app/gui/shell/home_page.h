@@ -1,6 +1,6 @@
 #pragma once
 
-// The start page: what to do now, the course by chapters, how far the student has come.
+// The start page: the suggested next exercise, the course by chapter, and the student's progress.
 
 #include "gui/learn/course/lab_info.h"
 #include "gui/learn/course/what_next.h"
@@ -34,26 +34,26 @@ public:
 
     void setCourse(const CourseInfo& course);
     const CourseInfo& course() const { return m_course; }
-    /// Reads the student's progress again.
+    /// Reloads the student's progress and updates the page.
     void refresh();
-    /// Puts the keyboard where one would begin.
+    /// Gives the keyboard focus to the button of the suggested exercise.
     void focusFirst();
     void focusSearch();
-    /// The timing that was chosen here for all labs.
+    /// Returns the selected timing, which applies to all labs.
     QString timing() const;
-    void showTiming(const QString& timing); ///< as the one that is chosen, which is not remembered
-    /// The level that was chosen here, as labs' files name it; empty for all.
+    void showTiming(const QString& timing); ///< Selects `timing` without saving it in the settings.
+    /// Returns the selected difficulty level as named in lab files, or an empty string for all levels.
     QString level() const;
-    /// The ids of the labs of the way that was chosen here; empty for the whole course.
+    /// Returns the lab IDs of the selected course track, or an empty list for the whole course.
     QStringList way() const;
 
 Q_SIGNALS:
     void openWanted(const QString& labId, const QString& timing);
-    void continueWanted(const QString& labId); ///< at the step that was left
+    void continueWanted(const QString& labId); ///< Asks to resume the lab at the step where it was left.
     void themeWanted();
-    void clusterWanted(); ///< to build one of one's own
-    void filesWanted(); ///< to open one that files describe
-    void runningWanted(); ///< to watch one that runs somewhere
+    void clusterWanted();
+    void filesWanted(); ///< Asks to open a cluster from its configuration files.
+    void runningWanted(); ///< Asks to watch a live cluster.
 
 protected:
     void resizeEvent(QResizeEvent* event) override;
@@ -74,20 +74,20 @@ private:
 
     CourseInfo m_course;
     QList<LabInfo> m_labs; ///< in teaching order
-    QList<LabProgress> m_progress; ///< one a lab
+    QList<LabProgress> m_progress; ///< Parallel to m_labs.
     WhatNext m_next;
 
-    QLabel* m_about = nullptr; ///< the program in a line
+    QLabel* m_about = nullptr;
     QComboBox* m_timing = nullptr;
     QScrollArea* m_scroll = nullptr;
     WrapLabel* m_mistake = nullptr;
     NextCard* m_card = nullptr;
     OwnClusterCard* m_ownCluster = nullptr;
-    QBoxLayout* m_top = nullptr; ///< the two beside or below each other
+    QBoxLayout* m_top = nullptr; ///< Holds the two cards, side by side or stacked.
     FirstSteps* m_firstSteps = nullptr;
     QWidget* m_headBox = nullptr;
-    QBoxLayout* m_head = nullptr; ///< progress, and the tools beside or below it
-    QBoxLayout* m_tools = nullptr; ///< levels and search
+    QBoxLayout* m_head = nullptr; ///< Holds the progress summary and the filters, side by side or stacked.
+    QBoxLayout* m_tools = nullptr; ///< Holds the level tabs and the search field.
     QLabel* m_heading = nullptr;
     QLabel* m_done = nullptr;
     QLabel* m_challenges = nullptr;
@@ -95,9 +95,9 @@ private:
     QLabel* m_points = nullptr;
     TabStrip* m_levels = nullptr;
     SearchField* m_search = nullptr;
-    WayChoice* m_ways = nullptr; ///< a way or a level is chosen, never both
-    WrapLabel* m_found = nullptr; ///< where the search found what it shows, if not in the texts
-    QWidget* m_nothing = nullptr; ///< in place of the chapters
+    WayChoice* m_ways = nullptr; ///< Either a track or a level can be selected, never both.
+    WrapLabel* m_found = nullptr; ///< Says where the search matched, if not in the exercises' texts.
+    QWidget* m_nothing = nullptr; ///< Replaces the chapter list if no exercise matches.
     WrapLabel* m_nothingText = nullptr;
     CourseList* m_list = nullptr;
 };

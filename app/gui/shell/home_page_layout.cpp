@@ -1,4 +1,4 @@
-// The parts of the start page and their places.
+// Creates and lays out the widgets of HomePage.
 
 #include "base/words.h"
 #include "gui/kit/platform/abilities.h"
@@ -82,7 +82,8 @@ HomePage::HomePage(QWidget* parent)
     m_nothing = makeNothing(content);
     body->addWidget(m_nothing);
     m_list = new CourseList(content);
-    // Where an exercise was left it goes on, as by the card's button; without such a run it begins.
+    // Resume the exercise where it was left, as the card's button does. Without a saved run, it starts from the
+    // beginning.
     connect(m_list, &CourseList::chosen, this, &HomePage::continueWanted);
     connect(m_list, &CourseList::reached, this, [this](QWidget* row) { m_scroll->ensureWidgetVisible(row, 0, 24); });
     body->addWidget(m_list);

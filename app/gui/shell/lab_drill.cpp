@@ -66,7 +66,8 @@ void LabDrill::show()
     const auto& start = tools->panel()->start();
     const bool isCluster = tools->isCluster();
     const auto title = isCluster ? start.title : m_pages.lab()->head()->title()->text();
-    if (isCluster && start.files && !start.files->isLab() && !tools->isChanged()) // findings name the user's own lines
+    // so that findings refer to lines in the user's files
+    if (isCluster && start.files && !start.files->isLab() && !tools->isChanged())
         return open(title, deploy::subjectOf(start.files->reading()), true);
     const auto notes = isCluster ? start.lab.notes : std::vector<std::string>();
     m_controller.labFiles(this, [this, title, isCluster, notes](const std::map<std::string, std::string>& files) {
@@ -74,7 +75,7 @@ void LabDrill::show()
         if (subject)
             subject->cluster.notes = notes;
         if (m_pages.isInLab())
-            open(title, std::move(subject), isCluster); // a fix must not play an exercise for the student
+            open(title, std::move(subject), isCluster); // a fix must not solve an exercise for the student
     });
 }
 
@@ -94,7 +95,7 @@ void LabDrill::open(const QString& title, Result<deploy::Subject> subject, bool 
     m_pages.showFront(m_page);
 }
 
-/// A node that runs can take another text and other flags, but no further file, volume or machine.
+/// A running node accepts new file contents and flags, but no additional file, volume or machine.
 bool LabDrill::change(const lab::drill::Cluster& before, const lab::drill::Cluster& after)
 {
     const auto isAlike = [](const lab::NodeSpec& a, const lab::NodeSpec& b) {

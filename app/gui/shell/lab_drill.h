@@ -15,7 +15,7 @@ class RunFiles;
 class TemporaryFolder;
 class WindowPages;
 
-/// The drill of the cluster that is on the screen: an exercise's, one's own, or one that is watched.
+/// Opens the drill page for the cluster on screen: an exercise, the user's own cluster or a watched live cluster.
 class LabDrill : public QObject {
     Q_OBJECT
 
@@ -23,17 +23,18 @@ public:
     LabDrill(LabController& controller, WindowPages& pages, RunFiles& runs);
 
     void show();
-    /// Of servers that run elsewhere.
+    /// Opens the drill for a copy of a live cluster.
     void showCopy(const QString& title, const deploy::Subject& subject);
-    DrillPage* page(); ///< made when it is first asked for
-    /// Its page is on the screen, or the recording of one of its findings.
+    DrillPage* page(); ///< Returns the drill page, creating it on first use.
+    /// Returns true if the drill page, or the recording of one of its findings, is on screen.
     bool isShown() const;
 
 Q_SIGNALS:
-    void linkWanted(); ///< to the finding that is chosen
+    void linkWanted(); ///< The user wants a link to the selected finding.
 
 private:
     void open(const QString& title, Result<deploy::Subject> subject, bool isChangeable);
+    /// Applies the difference between the two clusters to the running lab. Returns false if that is not possible.
     bool change(const lab::drill::Cluster& before, const lab::drill::Cluster& after);
     void watch(const QByteArray& recording, const lab::drill::Finding& finding);
 
@@ -41,7 +42,7 @@ private:
     WindowPages& m_pages;
     RunFiles& m_runs;
     DrillPage* m_page = nullptr;
-    std::shared_ptr<TemporaryFolder> m_folder; ///< of the recording that is looked at
+    std::shared_ptr<TemporaryFolder> m_folder; ///< Holds the recording that is being viewed.
 };
 
 } // namespace halab::app

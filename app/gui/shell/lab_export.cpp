@@ -28,7 +28,7 @@ LabExport::LabExport(LabController& controller, WindowPages& pages)
 
 namespace {
 
-/// Which images the user's own files have: a lab's nodes have none.
+/// Copies the container images and versions from the user's own files, because lab nodes have none.
 void takeImages(deploy::Deployment& deployment, const ClusterPanel& panel)
 {
     for (auto& server : deployment.servers)
@@ -47,7 +47,7 @@ void LabExport::show()
     const auto& options = m_controller.options();
     const auto title = m_pages.lab()->cluster()->isCluster() ? tr("Your own cluster")
                                                              : readLab(QString::fromStdString(options.labFolder)).title;
-    // As it is now, with what is on the screen and no node has read yet.
+    // Export the current state, including edits that have not been applied to a node yet.
     const auto written = m_pages.lab()->inspector()->configuration()->unsent();
     m_controller.labFiles(this, [this, title, options, written](const std::map<std::string, std::string>& files) {
         if (!m_page)

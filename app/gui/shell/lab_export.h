@@ -8,7 +8,7 @@ class ExportPage;
 class LabController;
 class WindowPages;
 
-/// The lab as files for real servers. It waits meanwhile.
+/// Opens the export page, which turns the running lab into files for real servers. The lab is paused meanwhile.
 class LabExport : public QObject {
     Q_OBJECT
 
@@ -16,7 +16,7 @@ public:
     LabExport(LabController& controller, WindowPages& pages);
 
     void show();
-    ExportPage* page() const { return m_page; } ///< null before it was first asked for
+    ExportPage* page() const { return m_page; } ///< Returns nullptr until the page has first been shown.
 
 private:
     LabController& m_controller;

@@ -28,7 +28,8 @@ namespace halab::app {
 
 namespace {
 
-/// Programs outside have the machine's date; a lab that was paused, slow or fast has its own.
+/// Returns the clock's tooltip, which compares lab time with the system time that external programs use. The two differ
+/// after a pause or a change of speed.
 QString datesTold(Time now, Duration behind)
 {
     const auto seconds = std::chrono::duration_cast<std::chrono::seconds>(now.time_since_epoch()).count();
@@ -43,14 +44,14 @@ QString datesTold(Time now, Duration behind)
             .arg(span);
 }
 
-/// As on a phone: buttons have no words, and *Details* is in the menu.
+/// Returns true at phone width, where buttons have no text and "Details" moves into the menu.
 bool isNarrow(const QWidget& page)
 {
-    constexpr double narrowTo = 40; // letters
+    constexpr double narrowTo = 40; // in characters
     return page.width() / double(Theme::letter()) < narrowTo;
 }
 
-/// A lab may have others, which are called as it calls them.
+/// Translates the standard timing names. A lab's custom timings keep their names.
 QString timingName(const QString& timing)
 {
     return timing == u"classroom" ? LabHead::tr("classroom") : timing == u"workshop" ? LabHead::tr("workshop") : timing;
@@ -97,7 +98,7 @@ LabHead::LabHead(LabController& controller, Rewind& rewind, QWidget* page)
     connect(m_theme, &QToolButton::clicked, this, &LabHead::themeWanted);
     connect(m_more->menu(), &QMenu::aboutToShow, this, &LabHead::fillMoreMenu);
     connect(new QShortcut(Qt::Key_F10, page), &QShortcut::activated, this, &LabHead::showMenus);
-    // What time is asked to do is seen live.
+    // Return to the live view, so that the effect of a time command is visible.
     connect(timeMenu(), &QMenu::triggered, &rewind.playhead(), &Playhead::goLive);
     connect(m_time, &TimeButtons::nextWanted, &rewind.playhead(), &Playhead::goLive);
     const auto showTimeAndFit = [this] {
@@ -119,7 +120,7 @@ void LabHead::makeSpeedBox()
     for (const double factor : {0.1, 0.25, 0.5, 1.0, 2.0, 5.0, 10.0, 20.0, 50.0})
         m_speed->addItem(tr("Speed ×%1").arg(factor), factor);
     m_speed->setCurrentIndex(3);
-    m_speed->setSizeAdjustPolicy(QComboBox::AdjustToContents); // a small head has shorter words
+    m_speed->setSizeAdjustPolicy(QComboBox::AdjustToContents); // the texts are shorter in a small header
     connect(m_speed, &QComboBox::currentIndexChanged, this,
         [this] { m_controller.setSpeed(m_speed->currentData().toDouble()); });
 }
@@ -148,7 +149,8 @@ void LabHead::setHasDetails(bool hasDetails, bool canChange)
     showParts();
 }
 
-/// Between them and the clock stands what the time is like: before the buttons, which must not move under the mouse.
+/// In the calm view the live indicator goes before the buttons, so that they do not move under the mouse when it
+/// appears.
 void LabHead::setCalm(bool isCalm)
 {
     if (std::exchange(m_isCalm, isCalm) == isCalm)
@@ -164,7 +166,7 @@ void LabHead::showMenus()
         button->click();
 }
 
-/// In the calm view there is no time line that leads back from the past.
+/// The calm view has no timeline, so there this button also returns from the past to the live view.
 void LabHead::pressPause()
 {
     if (m_isCalm && !m_rewind.isLive())
@@ -233,7 +235,7 @@ void LabHead::begin(const QString& name, const Place& place)
     const double speed = m_controller.options().speed;
     const int known = m_speed->findData(speed);
     const QSignalBlocker quiet(m_speed);
-    if (known < 0) // of the command line
+    if (known < 0) // a custom speed from the command line
         m_speed->addItem(tr("Speed ×%1").arg(speed), speed);
     m_speed->setCurrentIndex(known < 0 ? m_speed->count() - 1 : known);
 }
@@ -265,7 +267,7 @@ void LabHead::showSnapshot(const lab::Snapshot& snapshot)
     else
         fitTitle();
     if (!m_rewind.isLive())
-        showTime(); // it is longer ago
+        showTime(); // updates how long ago the shown moment is
     else if (!m_hasEnded)
         showClock(m_rewind.playhead());
 }
@@ -276,10 +278,10 @@ void LabHead::end()
     showTime();
 }
 
-/// Which exercise it is, and with which waits; in a small window behind "More".
+/// Shows the course position and the timing. A small window has this text in the "More" menu.
 void LabHead::showPlace()
 {
-    constexpr double wordsFrom = 96; // letters
+    constexpr double wordsFrom = 96; // in characters
     const bool hasWords = m_isSmall || parentWidget()->width() / double(Theme::letter()) >= wordsFrom;
     const auto place = !m_place.cluster.isEmpty() ? m_place.cluster
         : !m_place.chapter.isEmpty()              ? m_place.chapter
@@ -304,7 +306,6 @@ void LabHead::showPlace()
     fitTitle();
 }
 
-/// On a phone it has a line of its own, with the buttons before it.
 void LabHead::placeTitle()
 {
     auto* place = isNarrow(*parentWidget()) ? upperRow() : row();
@@ -315,8 +316,8 @@ void LabHead::placeTitle()
     place->insertWidget(place == row() ? 3 : 2, title(), place == row() ? 0 : 1);
 }
 
-/// The title is cut last: before that, what stands elsewhere, too, makes room. The time line has a clock, and the
-/// title's tool tip says which exercise it is.
+/// The hidden information is available elsewhere: the timeline has a clock, and the title's tooltip has the course
+/// position.
 void LabHead::fitTitle()
 {
     auto* less = m_isCalm && m_steps ? m_steps->text() : m_isSmall ? clock() : m_number;
@@ -325,15 +326,16 @@ void LabHead::fitTitle()
     less->setVisible(edges.left() + row()->sizeHint().width() + itself + edges.right() <= parentWidget()->width());
 }
 
-/// In a small window, or with large text, menus and what is seldom needed go behind two buttons.
+/// In a small window, or with large text, the menus and rarely used controls move behind two buttons.
 void LabHead::fit()
 {
-    constexpr double wideFrom = 74, highFrom = 40, speedInWordsFrom = 96; // letters
+    constexpr double wideFrom = 74, highFrom = 40, speedInWordsFrom = 96; // in characters
     const double letter = Theme::letter();
     m_isSmall = parentWidget()->width() / letter < wideFrom || window()->height() / letter < highFrom;
     placeTitle();
     showParts();
-    const bool isBrief = hasMenus() || parentWidget()->width() / letter < speedInWordsFrom; // also in longer languages
+    // leaves space for longer translations
+    const bool isBrief = hasMenus() || parentWidget()->width() / letter < speedInWordsFrom;
     for (int i = 0; i < m_speed->count(); ++i)
         m_speed->setItemText(i, (isBrief ? tr("×%1") : tr("Speed ×%1")).arg(m_speed->itemData(i).toDouble()));
     clock()->setMinimumWidth(QFontMetrics(clock()->font()).horizontalAdvance(QStringLiteral("00:00.0")) + 6);
@@ -358,24 +360,24 @@ void LabHead::showParts()
     clock()->setVisible(!m_isCalm && (isFull || !clock()->isHidden()));
 }
 
-/// In the calm view the button says what it does, and in the past it leads back.
+/// The button has text only in the calm view. While the past is shown, it reads "Back to live".
 void LabHead::showPauseText()
 {
     const auto text = !m_rewind.isLive() ? tr("Back to live") : m_controller.isPaused() ? tr("Continue") : tr("Pause");
     const bool hasText = m_isCalm && !isNarrow(*parentWidget());
     m_pause->setText(hasText ? text : QString());
     m_pause->setToolButtonStyle(hasText ? Qt::ToolButtonTextBesideIcon : Qt::ToolButtonIconOnly);
-    // As wide as its longer word: the next one must not move what stands beside it.
-    const int itself = m_pause->sizeHint().width(); // which gives it its font, too
+    // Reserve the width of the longer text, so that toggling does not move the neighbouring widgets.
+    const int itself = m_pause->sizeHint().width(); // sizeHint() also applies the style's font
     const QFontMetrics metrics(m_pause->font());
     const int longer = std::max(metrics.horizontalAdvance(tr("Continue")), metrics.horizontalAdvance(tr("Pause")));
     m_pause->setMinimumWidth(hasText ? itself + std::max(0, longer - metrics.horizontalAdvance(text)) : 0);
 }
 
-/// The clock, and whether it is now, a pause, or the past.
+/// Updates the clock, the pause button and the indicator for live, paused or past.
 void LabHead::showTime()
 {
-    const double wordsFrom = m_isCalm ? 70 : 50; // letters; in the calm view the button has words, too
+    const double wordsFrom = m_isCalm ? 70 : 50; // in characters; in the calm view the button has text too
     const auto& colors = Theme::instance().colors();
     const bool isPaused = m_controller.isPaused();
     const bool isLive = m_rewind.isLive();
@@ -410,7 +412,7 @@ void LabHead::showTime()
 
 void LabHead::applyTheme()
 {
-    // Of the labels alone: their tool tips would take the colours over.
+    // Use a type selector, or the tooltip would inherit the colours.
     const auto& theme = Theme::instance();
     const auto green = theme.soft(theme.colors().ok);
     m_badge->setStyleSheet(QStringLiteral(

@@ -51,7 +51,7 @@ LabOpener::LabOpener(LabController& controller, WindowPages& pages, LabList& lis
         pages.cluster(), &ClusterPage::startWanted, this, [this](const ClusterStart& start) { openCluster(start); });
     connect(pages.cluster(), &ClusterPage::labWanted, this, [this](const QString& folder) { openFolder(folder, {}); });
     connect(pages.cluster(), &ClusterPage::complained, this, [this](const QString& why) {
-        if (m_pages.currentWidget() != m_pages.cluster()) // what is there goes on
+        if (m_pages.currentWidget() != m_pages.cluster()) // the current page stays open
             tell(m_pages.window(), why);
     });
 }
@@ -97,7 +97,8 @@ lab::SessionOptions LabOpener::optionsFor(const LabInfo& lab, const QString& tim
     if (!hasWorld(options.runtime))
         options.runtime = "simulated";
     options.labFolder = lab.folder.toStdString();
-    const auto wanted = timing.isEmpty() ? m_pages.home()->timing() : timing; // one default, however a lab is opened
+    // the same default however the lab is opened
+    const auto wanted = timing.isEmpty() ? m_pages.home()->timing() : timing;
     options.timing = (lab.timings.contains(wanted) ? wanted : lab.timings.value(0)).toStdString();
     return options;
 }
@@ -129,11 +130,11 @@ void LabOpener::openLab(const LabInfo& lab, const How& how)
     const bool isHarmless = !can(Ability::Sockets) || (opening.outside.empty() && lab.origin != LabInfo::Origin::Class);
     const bool isOwn = isListed ? isHarmless : isWrittenCluster(options.labFolder);
     if (!exercise || isOwn)
-        return begin(lab, options, location); // a lab that cannot be read says so on its page
+        return begin(lab, options, location); // the lab page reports load errors
     const Agreement agreement(*exercise);
     auto shown = lab;
     if (!isListed)
-        shown.id += u'@' + agreement.shortName(); // its progress is not that of an own lab with the same name
+        shown.id += u'@' + agreement.shortName(); // keeps its progress apart from a listed lab of the same name
     if (const auto reach = agreement.remembered()) {
         options.reach = std::max(options.reach, *reach);
         return begin(shown, options, location);
@@ -198,7 +199,7 @@ void LabOpener::openNext()
 {
     const auto lab = next();
     if (!lab)
-        return goHome(); // which says that all are done
+        return goHome(); // the start page shows that all are finished
     if (SavedRuns::load(lab->id))
         return resume(lab->id);
     open(lab->id, {.timing = m_pages.isInLab() ? QString::fromStdString(m_controller.options().timing) : QString()});
@@ -217,7 +218,7 @@ void LabOpener::leaveLab(const std::function<void()>& then)
     askToLeave(then);
 }
 
-/// A tab keeps one cluster, so the next one takes its place.
+/// A tab stores only one cluster, so opening another replaces it.
 void LabOpener::leaveFor(const Location& location, const std::function<void()>& then)
 {
     const Location cluster{.page = Location::cluster};
@@ -239,7 +240,7 @@ void LabOpener::askToLeave(const std::function<void()>& then)
     if (!hasWork())
         return then();
     const auto leave = [this, then] {
-        m_pages.lab()->cluster()->letGo(); // one question is enough
+        m_pages.lab()->cluster()->letGo(); // don't ask again
         if (m_keeper)
             m_keeper->forget();
         then();
@@ -299,7 +300,7 @@ void LabOpener::saveAndThen(const std::function<void()>& then)
         tr("Save the rest"), [this, then] { writeCluster(then); });
 }
 
-/// A file that is written and not loaded is saved as it is written, as in any editor.
+/// Saves edited files as they are, even if no node has loaded them, as any editor would.
 void LabOpener::writeCluster(const std::function<void()>& then)
 {
     m_pages.lab()->inspector()->configuration()->send();

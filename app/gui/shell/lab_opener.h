@@ -1,7 +1,7 @@
 #pragma once
 
-// What runs in the window, and how it begins: an exercise, a lab from elsewhere, a cluster of one's own. Asks first
-// where something would be lost, or where a lab wants to reach what is not its own.
+// Opens and closes what runs in the window: an exercise, an external lab or a user's own cluster. Asks for confirmation
+// if work would be lost, or if a lab wants network access beyond its own nodes.
 
 #include "gui/learn/course/lab_info.h"
 #include "gui/shell/location.h"
@@ -32,73 +32,77 @@ public:
     LabOpener(LabController& controller, WindowPages& pages, LabList& list);
     ~LabOpener() override;
 
-    /// What all labs are opened with: how far their nodes may reach, whose pages they answer.
+    /// Sets the base options for all labs, such as the nodes' network access and the web origins that they accept.
     void setOptions(const lab::SessionOptions& options) { m_options = options; }
-    /// In a browser: it keeps the work in a lab that is left, so nobody has to be asked.
+    /// Sets the store that preserves the work in a closed lab, which makes a confirmation unnecessary. Only used in a
+    /// browser.
     void setKeeper(TabKeeper* keeper) { m_keeper = keeper; }
 
-    /// What one of them has besides.
+    /// Settings for one lab that override the base options.
     struct How {
-        QString timing = {}; ///< empty: as the start page says
-        double speed = 0; ///< 0: as the others
+        QString timing = {}; ///< If empty, the timing selected on the start page is used.
+        double speed = 0; ///< If 0, the base speed is used.
         lab::SavedRun resume = {};
-        std::string runtime = {}; ///< empty: as the others
-        QString link = {}; ///< the fragment of the link that it shows: the tab keeps nothing of such a lab
+        std::string runtime = {}; ///< If empty, the base runtime is used.
+        /// URL fragment of the link that the lab comes from, if any. The tab stores nothing for such a lab.
+        QString link = {};
     };
     void open(const QString& labId, const How& how);
-    /// A lab that need not be one of the program's own: the student is asked first.
+    /// Opens the lab in `folder`. Asks for the student's consent first if it is an external lab.
     void openFolder(const QString& folder, const How& how);
-    /// Goes on at the step that was left (saved_runs.h); without one it begins at the first.
+    /// Resumes the lab at its saved step, or starts it from the beginning if there is no saved run.
     void resume(const QString& labId);
     void openCluster(const ClusterStart& start, const QString& link = {});
-    /// The lab that a link has brought, as its journal wants it. Nobody is asked whether it may run.
+    /// Opens a lab from a link with the options recorded in `journal`, without asking for consent.
     void openLinked(const QString& folder, const lab::journal::Journal& journal, const Location& location);
 
     LabList& list() const { return m_list; }
-    const QList<LabInfo>& labs() const; ///< of the list, as it is now
-    /// The id by which the progress of the open lab is kept; one from elsewhere has an "@" in it.
+    const QList<LabInfo>& labs() const; ///< Returns the current content of list().
+    /// Returns the ID under which the open lab's progress is stored. The ID of an external lab contains "@".
     const QString& openId() const { return m_open; }
-    /// The exercise that comes after the open one, or the first, that is not done yet; none if all are.
+    /// Returns the next unfinished exercise after the open one, or else the first unfinished one. Returns std::nullopt
+    /// if all are finished.
     std::optional<LabInfo> next() const;
     void openNext();
 
     void showStartPage();
-    /// Where a cluster of one's own is built or opened.
+    /// Shows the page on which users build or open their own cluster.
     void showClusterPage();
-    /// One page back: to where the cluster or the lab was opened.
+    /// Goes back one page, to where the cluster or lab was opened.
     void goHome();
-    /// Saves what is on the screen, also text that no node has read.
+    /// Saves the cluster as shown, including edits that have not been applied to a node.
     void saveCluster() { saveAndThen({}); }
-    /// A lab runs, perhaps behind another page.
+    /// Returns true if a lab is running, even if another page covers it.
     bool isLabOpen() const;
-    /// Whether work would be lost with the lab that runs.
+    /// Returns true if closing the running lab would lose work.
     bool hasWork() const;
-    /// Whether the opening of other files would bring a question about that work.
+    /// Returns true if opening other files would show the unsaved-work prompt.
     bool asksAboutWork() const;
-    /// Asks first where it would be lost.
+    /// Calls `then` once the running lab may be closed. Asks for confirmation first if work would be lost.
     void leaveLab(const std::function<void()>& then);
 
 Q_SIGNALS:
-    /// The lab in this folder is to become one of the student's own, and to be opened as that.
+    /// Asks to add the lab in `folder` to the student's own labs and open it from there.
     void keepWanted(const QString& folder, const halab::app::LabOpener::How& how);
 
 private:
     void openLab(const LabInfo& lab, const How& how);
     void begin(const LabInfo& lab, const lab::SessionOptions& options, const Location& location);
+    /// Works like leaveLab(), but also asks before opening `location` replaces the cluster that the tab has stored.
     void leaveFor(const Location& location, const std::function<void()>& then);
     void askToLeave(const std::function<void()>& then);
     void run(const QString& labId, lab::SessionOptions options, const Location& location);
     void beginCluster(const ClusterStart& start, const Location& location);
     lab::SessionOptions optionsFor(const LabInfo& lab, const QString& timing) const;
     void show(QWidget* page, const QString& title, const Location& location);
-    /// Without `then` it says where the cluster is.
+    /// Saves the cluster and calls `then`. If `then` is empty, shows where the cluster was saved.
     void saveAndThen(const std::function<void()>& then);
     void writeCluster(const std::function<void()>& then);
 
     LabController& m_controller;
     WindowPages& m_pages;
     LabList& m_list;
-    QString m_open; ///< the id of the open lab; empty for a cluster
+    QString m_open; ///< Empty for a cluster.
     lab::SessionOptions m_options;
     TabKeeper* m_keeper = nullptr;
     std::unique_ptr<OwnClusters> m_clusters;

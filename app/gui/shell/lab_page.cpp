@@ -105,7 +105,7 @@ void LabPage::arrange()
     column->addWidget(panes(), 1);
     column->addWidget(new PauseBar(m_controller, *m_run, this));
     column->addWidget(m_status);
-    connect(panes(), &LabPanes::arranged, this, [this, canvas, column] { // what is refused is seen on every tab
+    connect(panes(), &LabPanes::arranged, this, [this, canvas, column] { // keep error messages visible on every tab
         auto* place = panes()->showsPicture() ? canvas : column;
         if (place->indexOf(m_message) >= 0)
             return;
@@ -115,7 +115,7 @@ void LabPage::arrange()
     });
 }
 
-/// What the lab tells goes to the views by way of the panes' Rewind.
+/// Connects the controller's signals. Its updates reach the panes through rewind().
 void LabPage::connectLab()
 {
     connect(&m_controller, &LabController::snapshotChanged, m_announcer, &Announcer::showSnapshot);
@@ -144,7 +144,7 @@ void LabPage::connectGuide()
     connect(m_variations, &Variations::said, m_announcer, &Announcer::say);
     connect(m_variations, &Variations::refused, m_message, &MessageBar::say);
     connect(m_guide, &GuidePanel::stepShown, &m_controller, &LabController::noteShown);
-    const auto showWait = [this] { // the guide hears of the step when the last message has landed
+    const auto showWait = [this] { // the guide learns of the step only after the last message arrives
         m_guide->setTimeWaits(m_controller.waitsBeforeStep() && m_snapshot &&
             m_snapshot->guide.currentStep >= m_controller.pauseReason().beforeStep);
     };
@@ -208,7 +208,7 @@ void LabPage::connectParts()
     connect(m_failure, &FailurePage::homeWanted, this, &LabPage::backWanted);
 }
 
-/// It is told what the guide is told, and leads to the moment and the node of what is pressed.
+/// Feeds the step story with the same updates as the guide. Clicking in it jumps to that moment and node.
 void LabPage::connectStory()
 {
     panes()->setStory(m_story);
@@ -232,7 +232,7 @@ void LabPage::begin(const LabInfo& lab, int count)
         m_place.chapter = tr("From a link");
     m_hasStartedOver = m_isPresented = false;
     m_cluster->leave();
-    showDetails(wantsDetails()); // somebody may have looked at a page of them meanwhile
+    showDetails(wantsDetails()); // opening a detail page may have enabled them temporarily
     start();
 }
 
@@ -253,7 +253,7 @@ void LabPage::start()
     m_run->focusPicture();
 }
 
-/// Another run of the same lab is told from its beginning.
+/// Clears all views for another run of the same lab.
 void LabPage::forgetRun()
 {
     m_snapshot.reset();
@@ -347,7 +347,7 @@ void LabPage::keepProgress(const lab::GuideView& guide)
     if (step >= 0 && step < int(guide.steps.size()))
         progress.step = shownText(guide.steps[std::size_t(step)].title);
     if (m_isPresented || m_branching->runs().at(m_branching->runs().current()).isTried)
-        return; // the lab plays
+        return; // not the student's own work
     const QString key = m_lab.id + progress.step + QString::number(progress.score) + (progress.finished ? u'f' : u'-');
     if (!guide.isCatchingUp() && key != m_savedProgress) {
         m_savedProgress = key;
@@ -410,7 +410,7 @@ void LabPage::showChart(const QString& node, const QString& expression)
     select(node);
     panes()->showPage(QStringLiteral("node"));
     inspector()->tabs()->setCurrent(QStringLiteral("expression"));
-    if (auto* page = inspector()->expression(); page->node() == node) // not in the past
+    if (auto* page = inspector()->expression(); page->node() == node) // false while the past is shown
         page->draw(expression, {.range = text(lab::StepChart::reach), .end = {}, .step = text(lab::StepChart::step)});
 }
 

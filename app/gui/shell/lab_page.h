@@ -1,7 +1,7 @@
 #pragma once
 
-// A lab being worked on: the guide, or what builds a cluster of one's own; the panes of its run; and the head with time
-// and speed. What each of them does is in a class of its own; here they are put together, and here a lab begins.
+// The page of a running lab: the guide or the cluster-building panel, the panes of the run, and the header with time
+// and speed. Each part is a separate class. This one creates and connects them, and resets them when a lab starts.
 
 #include "exercise/snapshot.h"
 #include "gui/learn/course/lab_info.h"
@@ -35,38 +35,39 @@ public:
     explicit LabPage(LabController& controller, QWidget* parent = nullptr);
     ~LabPage() override;
 
-    /// `count`: how many of its kind the course has, exercises or challenges.
+    /// Sets up the page for `lab`. `count` is the number of labs of its kind (exercises or challenges) in the course.
     void begin(const LabInfo& lab, int count);
-    /// A cluster of one's own, which has no steps: nothing of the guide is there.
+    /// Sets up the page for a user's own cluster, which has no steps and no guide.
     void begin(const ClusterStart& cluster);
     void startAgain();
-    /// The same lab from a step on; it does those before itself.
+    /// Restarts the lab at `step`, playing the earlier steps automatically.
     void startAt(int step);
-    /// This run was shown on a projector: it is nobody's progress.
+    /// Marks this run as a presentation, so that it is not saved as progress.
     void notePresented() { m_isPresented = true; }
-    /// Asks first where points would be lost.
+    /// Restarts the lab, asking for confirmation first if points or changes would be lost.
     void askToStartAgain();
-    /// The same lab in the other world, "loopback" or "simulated", at the step that was reached.
+    /// Reopens the lab at the current step in another world, such as "loopback" or "simulated".
     void changeWorld(const std::string& runtime);
 
-    /// Empty: no node, the inspector shows the cluster as a whole.
+    /// Selects a node. An empty name clears the selection, so that the inspector shows the whole cluster.
     void select(const QString& node) { m_run->select(node); }
-    /// "picture", "node", or a page of what has happened; gives it the keyboard.
+    /// Shows and focuses a pane. `id` is "picture", "node" or the ID of a history page.
     void showPage(const QString& id);
-    /// Of the chosen Prometheus, or else of the first.
+    /// Opens the expression page of the selected Prometheus, or of the first one if none is selected.
     void showExpression();
     void showChart(const QString& node, const QString& expression);
-    /// A line of a node's file, or without one its flags.
+    /// Shows a line of a node's file in the inspector, or the node's flags if `file` is empty.
     void showLine(const QString& node, const QString& file, int line);
-    /// Everything that happens, or the calm view of an exercise. Remembered; a cluster of one's own has all details.
+    /// Switches an exercise between the detailed view and the simplified "calm" view, and saves the choice. A user's
+    /// own cluster always uses the detailed view.
     void setDetails(bool on);
     bool hasDetails() const;
-    /// F6: to the next pane.
+    /// Moves the focus to the next (1) or previous (-1) pane, as F6 does.
     void cyclePanes(int by);
-    /// Puts the stops of Tab in the order in which they stand now.
+    /// Updates the tab order to match the current layout.
     void orderStops();
 
-    const lab::SnapshotPtr& snapshot() const { return m_snapshot; } ///< null before the lab runs
+    const lab::SnapshotPtr& snapshot() const { return m_snapshot; } ///< Returns nullptr until the lab runs.
     RunPanes* run() const { return m_run; }
     LabPanes* panes() const { return m_run->panes(); }
     TopologyView* topology() const { return m_run->topology(); }
@@ -78,17 +79,20 @@ public:
     GuidePanel* guide() const { return m_guide; }
     ClusterTools* cluster() const { return m_cluster; }
     LabHead* head() const { return m_head; }
-    Announcer* announcer() const { return m_announcer; } ///< what a screen reader is told
-    Branching* branching() const { return m_branching; } ///< other runs from a moment of this one
-    Variations* variations() const { return m_variations; } ///< of a slider or a “What if”
+    Announcer* announcer() const { return m_announcer; } ///< Returns the object that makes screen reader announcements.
+    /// Returns the manager of the runs that branch off from this one.
+    Branching* branching() const { return m_branching; }
+    /// Returns the player of the variations started by a slider or a “What if”.
+    Variations* variations() const { return m_variations; }
 
 Q_SIGNALS:
     void backWanted();
     void themeWanted();
     void exportWanted();
     void drillWanted();
-    void filesWanted(); ///< others than those of this cluster
-    void kindChanged(); ///< a cluster or an exercise; with a small head or a large one
+    void filesWanted(); ///< The user wants to open the files of another cluster.
+    /// Emitted on a switch between cluster and exercise, calm and detailed view, or small and full header.
+    void kindChanged();
 
 protected:
     bool focusNextPrevChild(bool next) override;
@@ -112,12 +116,14 @@ private:
     LabInfo m_lab;
     LabHead::Place m_place;
     lab::SnapshotPtr m_snapshot;
+    /// Identifies the progress that was saved last, to avoid saving it again.
     QString m_savedProgress;
     bool m_isPresented = false;
-    bool m_hasStartedOver = false; ///< the student wanted it: what was kept of the attempt before may go
-    bool m_hasDetails; ///< of exercises
+    /// The student chose to start over, so the saved earlier attempt may be overwritten.
+    bool m_hasStartedOver = false;
+    bool m_hasDetails; ///< Whether exercises use the detailed view.
 
-    QStackedWidget* m_left; ///< the guide, or what builds a cluster
+    QStackedWidget* m_left; ///< Holds the guide and the cluster-building panel.
     GuidePanel* m_guide;
     RunPanes* m_run;
     Branching* m_branching;

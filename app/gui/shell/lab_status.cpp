@@ -13,7 +13,7 @@ namespace halab::app {
 
 namespace {
 
-/// Who is no real service here, so that nobody wonders whether Slack was told.
+/// Returns a note that names the stand-ins, so that nobody wonders whether the real Slack was notified.
 QString playedText(const lab::Snapshot& snapshot)
 {
     QStringList played;
@@ -27,7 +27,7 @@ QString playedText(const lab::Snapshot& snapshot)
         : LabStatus::tr("%1 are stand-ins, so nothing leaves this machine").arg(played.join(QStringLiteral(", ")));
 }
 
-/// How many of a kind run, of all of them.
+/// The number of running nodes of one kind, and their total.
 struct Count {
     int up = 0, all = 0;
 };
@@ -85,7 +85,7 @@ LabStatus::LabStatus(QWidget* parent)
                             "between the Alertmanagers.\nFiring: alerts that are firing in Prometheus now."));
     m_played->setProperty("role", "muted");
     m_played->setAlignment(Qt::AlignRight | Qt::AlignVCenter);
-    // A long sentence is cut, and does not widen the window.
+    // Elide a long text instead of widening the window.
     m_played->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Preferred);
     auto* row = new QHBoxLayout(this);
     row->setContentsMargins(14, 5, 14, 5);

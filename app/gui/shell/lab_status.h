@@ -8,7 +8,7 @@ namespace halab::app {
 
 class ElidedLabel;
 
-/// The line at the foot of a lab: how many nodes run, and who is no real service. A small window has none.
+/// The lab's status bar, which shows how many nodes are running and which are stand-ins. Hidden in small windows.
 class LabStatus : public QFrame {
     Q_OBJECT
 
@@ -16,9 +16,9 @@ public:
     explicit LabStatus(QWidget* parent);
 
     void showSnapshot(const lab::Snapshot& snapshot);
-    /// A lab starts.
+    /// Shows "starting…" for a new lab.
     void begin();
-    /// In the place of the counts, while they cannot be had.
+    /// Shows `text` instead of the node counts while those are unavailable.
     void say(const QString& text);
     void setSmall(bool isSmall) { setVisible(!isSmall); }
 

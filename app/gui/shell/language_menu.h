@@ -1,11 +1,14 @@
 #pragma once
 
+// The menu for choosing the UI language.
+
 class QMenu;
 class QWidget;
 
 namespace halab::app {
 
-/// The languages, each by its own name. The choice counts from the next start on, and says so.
+/// Adds a submenu that lists each language by its native name. A choice takes effect after a restart, and a message
+/// says so.
 void addLanguages(QMenu& menu, QWidget* window);
 
 } // namespace halab::app

@@ -65,7 +65,7 @@ void LayerBar::makeChips(TopologyView& picture)
         chip->setChecked(true);
         connect(chip, &QToolButton::toggled, &picture, [&picture, layer = layer](bool on) {
             picture.setLayerVisible(layer, on);
-            if (layer == lab::LinkLayer::Scrape) // samples on their way, too
+            if (layer == lab::LinkLayer::Scrape) // remote write carries samples too
                 picture.setLayerVisible(lab::LinkLayer::Write, on);
         });
         const auto paintIcon = [chip, glyph = glyph, size = size] { chip->setIcon(glyphIcon(glyph, size)); };
@@ -87,7 +87,8 @@ void LayerBar::resizeEvent(QResizeEvent* event)
     fit();
 }
 
-/// Where the words do not fit, the shapes alone stay; their names are in the tool tips. The drill is in the menu, too.
+/// Shows only the icons if the texts do not fit; the tooltips still name them. Next hides the drill button, which the
+/// menu duplicates.
 void LayerBar::fit()
 {
     const auto show = [this](Qt::ToolButtonStyle style) {

@@ -9,8 +9,8 @@ namespace halab::app {
 
 class TopologyView;
 
-/// Over the picture of a lab: which messages it shows, and the same as a table. A cluster of one's own can fire an
-/// alert and begin a drill here, too.
+/// The toolbar above the topology view. It toggles the kinds of message that are drawn, and the table view. For a
+/// user's own cluster it also has buttons to fire an alert and start a drill.
 class LayerBar : public QFrame {
     Q_OBJECT
 
@@ -21,7 +21,8 @@ public:
     QToolButton* drillButton() const { return m_drill; }
     QToolButton* fireButton() const { return m_fire; }
     QToolButton* tableButton() const { return m_table; }
-    const QList<QToolButton*>& chips() const { return m_chips; } ///< one a kind of message
+    /// Returns the toggle buttons, one per kind of message.
+    const QList<QToolButton*>& chips() const { return m_chips; }
 
 protected:
     void resizeEvent(QResizeEvent* event) override;

@@ -51,7 +51,8 @@ void Links::choose()
     askForLink(m_pages.window(), [this](const QString& text) { open(text); });
 }
 
-/// It is played aside first, within its bounds. What runs in the window goes on until that has worked.
+/// The link is first replayed in the background, with resource limits. The current lab keeps running until that has
+/// succeeded.
 void Links::open(const QString& text)
 {
     setOpening(false);
@@ -128,7 +129,7 @@ Links::Opened* Links::shown()
     const auto front = m_pages.trail().back().link;
     if (m_pages.isFront() && !front.isEmpty())
         return &m_finding;
-    const bool isElse = m_pages.isFront() && !m_drill.isShown(); // a recording, or running servers
+    const bool isElse = m_pages.isFront() && !m_drill.isShown(); // a recording or a live cluster
     return isElse || m_pages.location().link.isEmpty() ? nullptr : &m_lab;
 }
 
@@ -146,7 +147,7 @@ void Links::showStrip()
         details += u' ' +
             tr("HA Lab has not judged its finding again. The link says: “%1”").arg(shownLine(link.finding.headline));
     if (isEmbedded() && (opened->isDismissed || (isSame && !isClaim)))
-        return m_strip->hide(); // a frame has little room, and never keeps anything
+        return m_strip->hide(); // an embedded view has little space and never stores anything
     m_strip->showOpened(opened->isDismissed ? QString() : details, !isSame);
 }
 

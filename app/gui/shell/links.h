@@ -1,6 +1,6 @@
 #pragma once
 
-// Links in the window: offers what is on the screen as one, and shows what one brings. docs/links.md tells the rest.
+// Creates shareable links to what the window shows, and opens such links. See docs/links.md.
 
 #include "gui/operate/sharing/link_work.h"
 #include "share/link_player.h"
@@ -27,26 +27,29 @@ public:
     Links(LabController& controller, WindowPages& pages, LabOpener& labs, RunFiles& runs, LabDrill& drill,
         QString labsFolder);
 
-    /// A whole link or its fragment, as it has arrived. What is wrong with it is said.
+    /// Opens a complete link or just its fragment. Validates `text` and reports errors to the user.
     void open(const QString& text);
-    void cancel() { setOpening(false); } ///< one that is not open yet
-    /// Asks for one.
+    void cancel() { setOpening(false); } ///< Cancels a link that is still being opened.
+    /// Asks the user for a link and opens it.
     void choose();
-    /// Of the lab, the recording or the finding that is shown.
+    /// Opens the dialog for copying a link to the lab, recording or finding on screen.
     void copy();
 
-    LinkStrip* strip() const { return m_strip; } ///< for the window to place
+    /// Returns the link status bar, which the window must add to its layout.
+    LinkStrip* strip() const { return m_strip; }
 
 Q_SIGNALS:
     void opening(bool isUnderWay);
 
 private:
-    /// A link whose run the window has.
+    /// A link that has been replayed and is open in the window.
     struct Opened {
         QString fragment;
         links::Link link = {};
+        /// The result of replaying the link.
         links::Arrival arrival = {};
         std::shared_ptr<TemporaryFolder> folder = {};
+        /// The user has dismissed the details in the link status bar.
         bool isDismissed = false;
     };
 
@@ -54,10 +57,13 @@ private:
     void arrive(Opened opened);
     void showLab(const Opened& opened, const lab::journal::Place& until);
     void showFinding(const Opened& opened);
+    /// Returns the link whose content is on screen, or nullptr.
     Opened* shown();
     void showStrip();
 
+    /// Opens the link dialog with the links that can be made for the running lab.
     void offerLab();
+    /// Opens the link dialog with the links that can be made for the open recording.
     void offerRecording();
     void offer(LinkOffers offers);
 
@@ -68,9 +74,10 @@ private:
     LabDrill& m_drill;
     QString m_labsFolder;
     LinkStrip* m_strip;
+    /// Replays a link in the background.
     LinkWork m_work;
     bool m_isOpening = false;
-    Opened m_lab, m_finding; ///< a finding stands in front of a lab
+    Opened m_lab, m_finding; ///< Both can be open at once, with the finding in front of the lab.
 };
 
 } // namespace halab::app

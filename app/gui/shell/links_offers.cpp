@@ -1,4 +1,4 @@
-// What of the screen can become a link.
+// The part of LinkController that collects the links that can be made for the current screen.
 
 #include "gui/inspector/configuration/configuration_page.h"
 #include "gui/inspector/panel/inspector_panel.h"
@@ -89,7 +89,7 @@ void Links::offerLab()
         }
         if (!lab->isCluster)
             return offer(offers);
-        m_pages.lab()->inspector()->configuration()->send(); // as it is on the screen, like a cluster that is saved
+        m_pages.lab()->inspector()->configuration()->send(); // include unapplied edits, as saving a cluster does
         m_controller.labFiles(this, [=, this](const links::Files& files) mutable {
             offers.drafts.emplace_back(tr("This cluster with its files and flags, from its start"),
                 links::clusterDraft(lab->id, files, snapshot->seed));

@@ -4,16 +4,19 @@
 
 namespace halab::app {
 
-/// What the window shows, as an address names it. With neither a lab nor a page it is the start page.
+/// Identifies what the window shows, in the terms of the page's URL. If `lab` and `page` are empty, it is the start
+/// page.
 struct Location {
-    QString lab = {}; ///< the id of an exercise of the start page
-    QString page = {}; ///< or one of those below
-    QString link = {}; ///< the fragment of the link that has opened it, without the #
+    QString lab = {}; ///< ID of an exercise listed on the start page.
+    QString page = {}; ///< One of the constants below, if `lab` is empty.
+    QString link = {}; ///< Fragment of the link that opened the page, without the "#".
 
-    static constexpr QLatin1String clusters{"clusters"}; ///< where a cluster of one's own is built or opened
+    static constexpr QLatin1String clusters{"clusters"}; ///< The page for building or opening a user's own cluster.
+    /// The lab page with a user's own cluster.
     static constexpr QLatin1String cluster{"cluster"};
-    static constexpr QLatin1String ownLab{"own-lab"}; ///< an exercise that is not on the start page
-    static constexpr QLatin1String front{"front"}; ///< a drill, a recording: it has the address of what is behind it
+    static constexpr QLatin1String ownLab{"own-lab"}; ///< An exercise that is not listed on the start page.
+    /// A page on top of another, such as a drill or a recording. It has the URL of the page beneath it.
+    static constexpr QLatin1String front{"front"};
 
     bool operator==(const Location&) const = default;
 };

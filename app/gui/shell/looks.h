@@ -1,11 +1,13 @@
 #pragma once
 
+// User commands that change the window's appearance and save the choice in the settings.
+
 namespace halab::app {
 
-// How the window looks, as somebody wants it; kept for the next time.
+// Switches between the light and the dark theme.
 
 void toggleTheme();
-/// Larger text, smaller text, or the usual (0).
+/// Selects the next larger (positive `direction`) or smaller (negative) text size. 0 restores the default.
 void changeTextSize(int by);
 
 } // namespace halab::app

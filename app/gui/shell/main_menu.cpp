@@ -55,12 +55,12 @@ MainMenu::MainMenu(MainWindow& window)
     fillViewMenu(*m_bar.addMenu(tr("&View")));
     fillClassMenu(*m_bar.addMenu(tr("C&lass")));
     fillHelpMenu(*m_bar.addMenu(tr("&Help")));
-    auto* all = new QMenu(&window); // the same behind one button, for a small window
+    auto* all = new QMenu(&window); // all menus behind one button, for small windows
     all->addAction(tr("Copy a link…"), &window.links(), &Links::copy);
     all->addActions(m_bar.actions());
     giveMenu(*m_pages.lab()->head()->menuButton(), all);
     for (const auto* menu : m_bar.actions())
-        window.addActions(menu->menu()->actions()); // the keys of a hidden menu bar would do nothing
+        window.addActions(menu->menu()->actions()); // keeps the shortcuts working while the menu bar is hidden
     connect(&m_pages, &QStackedWidget::currentChanged, this, &MainMenu::fit);
     connect(m_pages.lab(), &LabPage::kindChanged, this, &MainMenu::fit);
     fit();
@@ -104,7 +104,7 @@ void MainMenu::fillFileMenu(QMenu& menu)
     auto* picture = menu.addMenu(tr("Save the &picture…")); // a browser has no dialog that could ask for the format
     for (const auto& format : {QStringLiteral("SVG"), QStringLiteral("PNG")})
         picture->addAction(shownName(format), this, [this, format] {
-            // Of a lab, a recording or a watched cluster.
+            // Works for a lab, a recording or a watched cluster.
             if (const auto* panes = m_pages.currentWidget()->findChild<RunPanes*>())
                 savePicture(*panes->topology(), format);
             else
@@ -124,9 +124,9 @@ void MainMenu::fillLabMenu(QMenu& menu)
 {
     menu.addAction(
         tr("Start &over"), keysHere(Qt::CTRL | Qt::Key_R), this, inLab([](LabPage& lab) { lab.askToStartAgain(); }));
-    // A text field keeps Ctrl+E for itself; F9 works from there, too.
+    // Text fields consume Ctrl+E, but F9 works there too.
     auto* solve = menu.addAction(tr("Solve this s&tep"), this, inLab([](LabPage& lab) {
-        lab.panes()->showPage(QStringLiteral("guide")); // there it asks
+        lab.panes()->showPage(QStringLiteral("guide")); // the confirmation appears in the guide
         lab.guide()->askToSolve();
     }));
     solve->setShortcuts({keysHere(Qt::Key_F9), keysHere(Qt::CTRL | Qt::Key_E)});

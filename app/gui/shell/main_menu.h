@@ -12,7 +12,7 @@ namespace halab::app {
 class MainWindow;
 class WindowPages;
 
-/// The menus of the window, and with them its keys. A small window has them behind a button of the lab's head.
+/// Builds the window's menus and their shortcuts. In a small window, the menus move behind a button in the lab header.
 class MainMenu : public QObject {
     Q_OBJECT
 
@@ -25,9 +25,10 @@ private:
     void fillViewMenu(QMenu& menu);
     void fillClassMenu(QMenu& menu);
     void fillHelpMenu(QMenu& menu);
-    /// What does something only while a lab is shown.
+    /// Wraps `action` in a callable that runs it only while a lab is shown.
     template <class Act> auto inLab(Act act);
     void toggleTable();
+    /// Focuses the search field or event filter of the current page.
     void find();
     void fit();
 
@@ -35,7 +36,7 @@ private:
     WindowPages& m_pages;
     QMenuBar& m_bar;
     QMenu* m_lab = nullptr;
-    QList<QAction*> m_ofExercises, m_ofClusters; ///< of one of them alone
+    QList<QAction*> m_ofExercises, m_ofClusters; ///< Actions that apply only to exercises, and only to clusters.
 };
 
 } // namespace halab::app

@@ -47,7 +47,7 @@ MainWindow::MainWindow(const QString& labsFolder, QWidget* parent)
     setWindowTitle(tr("HA Lab"));
     fitMinimum();
     connect(&Theme::instance(), &Theme::changed, this, &MainWindow::fitMinimum);
-    connect(screen(), &QScreen::availableGeometryChanged, this, &MainWindow::fitMinimum); // a phone that is turned
+    connect(screen(), &QScreen::availableGeometryChanged, this, &MainWindow::fitMinimum); // e.g. a rotated phone
     m_controller = new LabController(this);
     m_pages = new WindowPages(*m_controller, this);
     auto* list = new LabList(labsFolder, this);
@@ -70,7 +70,7 @@ MainWindow::MainWindow(const QString& labsFolder, QWidget* parent)
     auto* storage = new StorageStrip(center);
     connect(storage, &StorageStrip::saveWanted, &m_files->progress(), &ProgressFile::save);
     column->addWidget(storage);
-    watchOtherTabs([list] { list->refresh(); }); // a page's window never ends
+    watchOtherTabs([list] { list->refresh(); }); // safe: in a browser the window is never destroyed
     column->addWidget(m_links->strip());
     column->addWidget(
         isEmbedded() ? new EmbeddedView(*m_controller, *m_pages, center) : static_cast<QWidget*>(m_pages), 1);
@@ -109,7 +109,7 @@ void MainWindow::openFolder(const QString& folder, const QString& timing, double
     m_labs->openFolder(folder, {.timing = timing, .speed = speed});
 }
 
-/// Nothing is painted before it stands where it belongs.
+/// Completes pending layouts before painting, so that no widget is drawn at a stale position.
 bool MainWindow::event(QEvent* event)
 {
     if (event->type() == QEvent::UpdateRequest)
@@ -117,10 +117,10 @@ bool MainWindow::event(QEvent* event)
     return QMainWindow::event(event);
 }
 
-/// Below this nothing could be read; a small screen may force it.
+/// Sets the smallest size that is still readable, or less if the screen is too small for it.
 void MainWindow::fitMinimum()
 {
-    constexpr int widthMin = 36, heightMin = 22; // letters
+    constexpr int widthMin = 36, heightMin = 22; // in characters
     constexpr double screenShare = 0.9;
     const QSize free = screen()->availableSize() * screenShare;
     setMinimumSize((QSize(widthMin, heightMin) * Theme::letter()).boundedTo(free));
@@ -152,7 +152,7 @@ bool MainWindow::focusNextPrevChild(bool next)
     return (isAtTabEnd(*this, next) && leaveFrame()) || QMainWindow::focusNextPrevChild(next);
 }
 
-/// Enter presses the button that has the focus, as a blank does.
+/// Makes Enter click the focused button, as Space does.
 void MainWindow::keyPressEvent(QKeyEvent* event)
 {
     auto* button = qobject_cast<QAbstractButton*>(QApplication::focusWidget());

@@ -18,35 +18,37 @@ class RunningClusters;
 class Teaching;
 class WindowPages;
 
-/// The window: it puts its parts together, and each of them does one thing.
+/// The application's main window. It creates and connects the pages and the controllers of the individual features.
 class MainWindow : public QMainWindow {
     Q_OBJECT
 
 public:
-    /// `labsFolder` holds the labs.
+    /// `labsFolder` is the directory with the built-in labs.
     explicit MainWindow(const QString& labsFolder, QWidget* parent = nullptr);
     ~MainWindow() override;
 
-    LabController& controller() const { return *m_controller; } ///< the lab that runs
+    LabController& controller() const { return *m_controller; } ///< Returns the controller of the running lab.
     WindowPages& pages() const { return *m_pages; }
-    LabOpener& labs() const { return *m_labs; } ///< exercises, labs from elsewhere, clusters of one's own
-    RunFiles& runs() const { return *m_runs; } ///< recordings and reports
-    Explainer& explainer() const { return *m_explainer; } ///< why notifications came
-    RunningClusters& running() const { return *m_running; } ///< that are only watched
+    LabOpener& labs() const { return *m_labs; }
+    RunFiles& runs() const { return *m_runs; } ///< Returns the handler for recordings and reports.
+    /// Returns the controller of the page that explains notifications.
+    Explainer& explainer() const { return *m_explainer; }
+    RunningClusters& running() const { return *m_running; } ///< Returns the controller for watching live clusters.
     LabExport& exporting() const { return *m_export; }
     LabDrill& drill() const { return *m_drill; }
     FileOpener& files() const { return *m_files; }
     Links& links() const { return *m_links; }
     Teaching& teaching() const { return *m_teaching; }
 
-    // In short, of the above.
+    // Convenience wrappers around the objects above.
     LabPage* labPage() const;
     HomePage* homePage() const;
     bool isInLab() const;
     void openLab(const QString& labId, const QString& timing, double speed = 1);
     void openFolder(const QString& folder, const QString& timing, double speed = 1);
     void goHome();
-    void takeKeyboard(bool isForward); ///< from the page around a frame, by Tab or by Shift+Tab
+    /// Takes the keyboard focus from the embedding web page. `isForward` is true for Tab and false for Shift+Tab.
+    void takeKeyboard(bool isForward);
 
 protected:
     bool event(QEvent* event) override;

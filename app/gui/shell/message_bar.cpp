@@ -50,14 +50,14 @@ void MessageBar::say(const QString& text)
 
 void MessageBar::offerUndo(const QString& text, std::function<void()> undo)
 {
-    constexpr int undoShownMs = 20'000; // somebody may have to get there with Tab
+    constexpr int undoShownMs = 20'000; // long enough to reach the button with Tab
     say(text);
     m_undoCommand = std::move(undo);
     m_undo->show();
     showFor(undoShownMs);
 }
 
-/// Unless something else is said by then.
+/// Shows the bar and hides it after `milliseconds`, unless another message has appeared by then.
 void MessageBar::showFor(int milliseconds)
 {
     show();

@@ -10,7 +10,7 @@ namespace halab::app {
 
 class WrapLabel;
 
-/// Over the picture: a message that goes away by itself, and with it the chance to take back what was done.
+/// A bar above the topology view that shows a message for a few seconds, optionally with an Undo button.
 class MessageBar : public QFrame {
     Q_OBJECT
 
@@ -22,7 +22,7 @@ public:
 
 Q_SIGNALS:
     void said(const QString& text);
-    void undone(); ///< the button that had the focus goes
+    void undone(); ///< Emitted after Undo was clicked. The button disappears, so the focus must move elsewhere.
 
 private:
     void showFor(int milliseconds);
@@ -30,7 +30,7 @@ private:
     WrapLabel* m_text;
     QPushButton* m_undo;
     std::function<void()> m_undoCommand;
-    int m_messages = 0; ///< that were shown
+    int m_messages = 0; ///< Incremented for each message, so that an earlier message's timer does not hide a later one.
 };
 
 } // namespace halab::app

@@ -41,7 +41,8 @@ QList<Location> trailIn(const QString& note)
     return trail;
 }
 
-/// Whether there was one: then Back does no more than that, as on a phone.
+/// Closes any popup and modal dialog. Returns true if there was a dialog, in which case Back does nothing more, as on a
+/// phone.
 bool closeDialog()
 {
     if (auto* menu = QApplication::activePopupWidget())
@@ -87,7 +88,8 @@ Navigation::Navigation(MainWindow& window, std::unique_ptr<AddressBar> bar, Link
     begin();
 }
 
-/// A blog or a learning platform is not held for steps: they are not the tab's to keep there.
+/// Inside a frame, such as on a blog or learning platform, finished steps don't block leaving: the tab is not
+/// responsible for storing them there.
 bool Navigation::isAtStake() const { return m_keeper->isAtStake(!m_bar->isFramed()) && !m_asked.embed; }
 
 void Navigation::begin()
@@ -113,7 +115,7 @@ void Navigation::arrive()
 {
     const auto current = m_bar->current();
     const auto before = std::exchange(m_trail, navigation_detail::trailIn(current.note));
-    if (m_trail.isEmpty()) { // somebody has entered a fragment; the one that was there already makes no new entry
+    if (m_trail.isEmpty()) { // the user entered a fragment; the same fragment again creates no new entry
         m_trail = before;
         if (current.fragment.isEmpty())
             m_trail << before.back();
@@ -126,7 +128,7 @@ void Navigation::arrive()
     m_window.links().cancel();
     if (!navigation_detail::closeDialog() || current.note.isEmpty())
         open(m_trail.back());
-    // Forward again, not a new entry: browsers skip over those that a page adds in answer to Back.
+    // Go forward again instead of adding an entry: browsers skip entries that a page adds in response to Back.
     if (before.size() > m_trail.size() && m_window.pages().trail() == before)
         return go(before.size() - m_trail.size());
     follow();
@@ -155,7 +157,7 @@ void Navigation::open(const Location& location)
     m_notices->say(tr("This address names a cluster or a lab that this tab does not have. Open its files again."));
 }
 
-/// What was said was about the page before. Mistakes stay until the visitor does something: a link may open late.
+/// Clears the previous page's notices. URL warnings stay until the user interacts, because a link may open late.
 void Navigation::noteMove()
 {
     m_notices->clear();
@@ -166,7 +168,7 @@ void Navigation::noteMove()
     if (!m_window.controller().isOpen() && m_keeper->hasWaitingCluster())
         m_notices->offer(tr("Your cluster is not saved. It ends with this tab."), tr("Open it"),
             [this] { m_keeper->reopen({.page = Location::cluster}); });
-    QMetaObject::invokeMethod(this, &Navigation::follow, Qt::QueuedConnection); // it may move on at once
+    QMetaObject::invokeMethod(this, &Navigation::follow, Qt::QueuedConnection); // the window may navigate again at once
 }
 
 void Navigation::follow()
@@ -178,7 +180,7 @@ void Navigation::follow()
     const auto staying = std::max<qsizetype>(common, 1);
     if (m_trail.size() > staying && (common == wanted.size() || m_bar->canAdd()))
         return go(staying - m_trail.size());
-    if (common == 0 && m_bar->canAdd()) { // the visit began elsewhere: the start page gets that entry
+    if (common == 0 && m_bar->canAdd()) { // the visit began on another page, whose entry becomes the start page
         m_trail = wanted.mid(0, 1);
         m_bar->replace(entry());
     }

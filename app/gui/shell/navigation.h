@@ -1,10 +1,10 @@
 #pragma once
 
-// Keeps the address, the title and the history of a browser's tab in step with the window.
+// Keeps the URL, title and history of the browser tab in sync with the window.
 //
-// The history has an entry for each place on the way from the start page to what is shown (WindowPages::trail()), so
-// the browser's Back and the window's own go the same way. The window leads: Back and Forward only ask it to move, and
-// wherever it then is, the history follows.
+// The history has one entry for each location from the start page to the current page (WindowPages::trail()), so the
+// browser's Back button does the same as the window's. The window is authoritative: Back and Forward only ask it to
+// navigate, and the history is then adjusted to wherever it ended up.
 
 #include "gui/kit/platform/address.h"
 #include "gui/shell/asked_address.h"
@@ -27,22 +27,23 @@ class Navigation : public QObject {
 public:
     using LinkOpener = std::function<void(const QString& fragment)>;
 
-    /// Opens what the address names, and says what is wrong in it. It belongs to the window.
+    /// Opens what the URL names and reports invalid parameters. `window` becomes the parent.
     Navigation(MainWindow& window, std::unique_ptr<AddressBar> bar, LinkOpener openLink);
 
-    /// Whether the browser has to ask before it leaves the page.
+    /// Returns true if the browser should ask for confirmation before leaving the page.
     bool isAtStake() const;
     NoticeBar& notices() const { return *m_notices; }
 
 private:
     void begin();
-    /// The browser is at another entry.
     void arrive();
     void open(const Location& location);
     void noteMove();
+    /// Adjusts the browser history to match the window's current trail of pages.
     void follow();
+    /// Moves by `entries` in the browser history, backwards if negative. Completes asynchronously.
     void go(qsizetype entries);
-    /// For the last place of m_trail.
+    /// Returns the history entry for the last location in m_trail.
     AddressBar::Entry entry() const;
 
     MainWindow& m_window;
@@ -51,12 +52,12 @@ private:
     TabKeeper* m_keeper;
     NoticeBar* m_notices;
     AskedAddress m_asked;
-    QList<Location> m_trail; ///< of the history, up to its current entry; never empty
-    qsizetype m_awaited = 0; ///< the length that it has when go() is done; 0: none is under way
-    bool m_isLinkOpening = false; ///< meanwhile the address stays as it is
+    QList<Location> m_trail; ///< The locations in the browser history up to its current entry. Never empty.
+    qsizetype m_awaited = 0; ///< Size of m_trail once the pending moveInHistory() completes; 0 if none is pending.
+    bool m_isLinkOpening = false; ///< While true, the URL is left unchanged.
 };
 
-/// The languages that an address can ask for, and no labs.
+/// Returns the valid URL parameter values with only the languages filled in.
 AddressChoices languageChoices();
 
 } // namespace halab::app

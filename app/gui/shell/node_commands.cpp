@@ -94,7 +94,7 @@ void NodeCommands::greyInPast(QMenu& menu)
     auto* live = menu.addAction(tr("&Back to live\tAlt+End"));
     live->setIcon(symbolIcon(Symbol::Live, Theme::instance().colors().text));
     connect(live, &QAction::triggered, &m_panes.rewind()->playhead(), &Playhead::goLive);
-    menu.insertAction(verbs.value(0), live); // to the top
+    menu.insertAction(verbs.value(0), live); // move it to the top
 }
 
 } // namespace halab::app

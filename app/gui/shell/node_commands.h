@@ -9,8 +9,8 @@ namespace halab::app {
 class LabController;
 class RunPanes;
 
-/// What the student does to nodes and links, by a menu, a button or a key: all of it comes through here, and in the
-/// past nothing can be done.
+/// Handles all of the student's commands to nodes and links, whether from a menu, a button or a key. Rejects them while
+/// the past is shown.
 class NodeCommands : public QObject {
     Q_OBJECT
 
@@ -22,7 +22,7 @@ public:
 
 Q_SIGNALS:
     void refused(const QString& why);
-    /// Before the menu of a node opens: for what else can be done to it.
+    /// Emitted before a node's context menu opens, so that other components can add actions.
     void menuFilled(QMenu* menu, const QString& node);
 
 private:

@@ -6,16 +6,16 @@
 
 namespace halab::app {
 
-/// Above every page: sentences that stay until they are dismissed, and that keep nobody from working.
+/// A non-modal bar above all pages, with notices that stay until they are dismissed.
 class NoticeBar : public Strip {
     Q_OBJECT
 
 public:
     explicit NoticeBar(QWidget* parent);
 
-    /// Below those that are there.
+    /// Appends a notice, unless it is already shown.
     void say(const QString& sentence);
-    /// The same with a button.
+    /// Appends a notice with a button that calls `onClicked`.
     void offer(const QString& sentence, const QString& button, const std::function<void()>& then);
     void clear();
 

@@ -14,11 +14,11 @@ namespace halab::app {
 
 namespace {
 
-constexpr std::size_t namesMax = 8; ///< of a list; the rest is counted
+constexpr std::size_t namesMax = 8; ///< Names shown per list. The rest are only counted.
 constexpr int nameLengthMax = 64;
 constexpr int textWidth = 440, openingMargin = 20;
 
-/// The lab's own words stay text: no label here reads markup.
+/// Creates a plain-text label, so that text from the lab is never interpreted as markup.
 WrapLabel* makeText(const QString& text, const char* role, QWidget* parent)
 {
     auto* label = new WrapLabel(parent);

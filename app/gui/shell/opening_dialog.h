@@ -10,22 +10,23 @@ class QCheckBox;
 
 namespace halab::app {
 
-/// Says what a lab from elsewhere starts before it does, and asks whether its nodes may leave it.
+/// Shows what an external lab will start before it runs, and asks whether its nodes may connect to addresses outside
+/// the lab.
 class OpeningDialog : public QDialog {
     Q_OBJECT
 
 public:
     OpeningDialog(const LabInfo& lab, const lab::Opening& opening, QWidget* parent = nullptr);
 
-    /// What the student agrees to.
+    /// Returns the network access that the student has granted.
     Reach reach() const;
-    /// The lab is to become one of their own.
+    /// Returns true if the student wants a copy added to their own labs.
     bool isKept() const;
 
 private:
     Reach m_wanted;
-    QCheckBox* m_leaves = nullptr; ///< null where the lab names nothing outside of it
-    QCheckBox* m_keeps = nullptr; ///< null where it is in the list already
+    QCheckBox* m_leaves = nullptr; ///< nullptr if the lab uses no outside addresses, or the platform has no sockets.
+    QCheckBox* m_keeps = nullptr; ///< nullptr if the lab is already listed, or is a cluster.
 };
 
 } // namespace halab::app

@@ -26,7 +26,7 @@ struct ClustersText {
     Q_DECLARE_TR_FUNCTIONS(OwnClusters)
 };
 
-/// Who has saved a cluster knows what it starts, and need not be asked.
+/// Records consent for a saved cluster. Its author knows what it starts and need not be asked when opening it.
 void agreeTo(const QString& folder, const Disk& disk)
 {
     const auto saved = lab::loadExercise(disk, folder.toStdString());

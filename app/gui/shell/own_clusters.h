@@ -1,6 +1,7 @@
 #pragma once
 
-// Clusters of one's own, as files: the folder that a running one is read from, and the one that somebody saves it to.
+// Writes a user's own cluster to disk: to the temporary folder that it runs from, and to the folder in which the user
+// saves it.
 
 #include "base/result.h"
 
@@ -24,13 +25,14 @@ public:
     OwnClusters(const OwnClusters&) = delete;
     OwnClusters& operator=(const OwnClusters&) = delete;
 
-    using Files = std::map<std::string, std::string>; ///< of a lab folder, by their paths
+    using Files = std::map<std::string, std::string>; ///< The file contents of a lab folder, by relative path.
 
-    /// Writes the files of a cluster that is about to run. They go with the next one, or with this.
+    /// Writes a cluster that is about to run to a temporary folder and returns its path. The folder is deleted by the
+    /// next call, or with this object.
     Result<std::string> layOut(const Files& files);
 
-    /// Asks for a folder, and writes the cluster there as it is now. Nothing of somebody else is written over.
-    /// `saved` is called when it is there. `isLeaving`: nobody needs to hear where.
+    /// Asks for a folder and saves the cluster there, without overwriting unrelated files. Calls `onSaved` on success.
+    /// If `isLeaving` is true, the message that says where it was saved is omitted.
     static void save(const Files& files, QWidget* window, const std::function<void()>& saved, bool isLeaving = false);
     static void saveTo(
         const QString& folder, const Files& files, QWidget* window, const std::function<void()>& saved = [] {},

@@ -23,7 +23,7 @@ namespace halab::app {
 
 namespace {
 
-/// Points and steps go with a lab that gets another id, unless that has some.
+/// Copies the saved progress to a lab's new ID, unless that ID already has progress.
 void handProgressOn(const QString& from, const QString& to)
 {
     if (LabProgress::load(to).score >= 0)
@@ -72,7 +72,8 @@ void OwnLabsMenu::fit()
     m_add->setEnabled(
         m_labs.isLabOpen() && !m_labs.openId().isEmpty() && (!open || open->origin == LabInfo::Origin::Class));
     m_remove->clear();
-    // On a desktop a folder of one's own may hold the only copy of somebody's work: that is for a file manager.
+    // On a desktop, an own lab's folder may be the only copy of someone's work, so deleting it is left to a file
+    // manager.
     for (const auto& lab : m_labs.labs())
         if (lab.origin == LabInfo::Origin::Class || (lab.origin == LabInfo::Origin::Own && !can(Ability::Folders)))
             m_remove->addAction(shownName(lab.title), this, [this, lab] { askToRemove(lab); })

@@ -1,6 +1,6 @@
 #pragma once
 
-// What the window does with one's own labs: writes a new one, adds one from elsewhere, chooses their folder.
+// The menu for managing the user's own labs: creating, importing and removing them, and choosing their folder.
 
 #include "gui/learn/course/lab_info.h"
 
@@ -30,7 +30,7 @@ private:
     void askForName();
     void write(const QString& name);
     void addOpenLab();
-    /// A copy of the lab in this folder. Asks first where one of its name is there.
+    /// Copies the lab in `folder` to the user's own labs. Asks first if a different lab with the same name exists.
     void add(const QString& folder, const Added& then);
     void addAs(const QString& name, const lab::LabBundle& lab, const Added& then);
     void useFolder(const QString& folder);

@@ -26,7 +26,7 @@ struct PackText {
     Q_DECLARE_TR_FUNCTIONS(PackedCourse)
 };
 
-/// Once the window is shown.
+/// Shows a message box once the window is visible.
 void tellLater(MainWindow& window, const QString& text)
 {
     QMetaObject::invokeMethod(
@@ -50,7 +50,8 @@ Status listLabs(MainWindow& window, const CoursePack& pack)
     return {};
 }
 
-/// The lab's page has saved its progress when this hears of a snapshot.
+/// Reports each change of progress to the learning platform. LabPage receives each snapshot first, so the progress is
+/// already saved.
 void reportProgress(MainWindow& window)
 {
     using Seen = std::tuple<QString, int, int, bool, bool>;

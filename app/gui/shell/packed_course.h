@@ -1,13 +1,16 @@
 #pragma once
 
+// Loads a course that is bundled with the web page.
+
 #include <string>
 
 namespace halab::app {
 
 class MainWindow;
 
-/// Makes the window's course that of a packed page (common/course_pack.h). In a SCORM package, progress then comes
-/// from the learning platform and goes there. The student is told what cannot be read. Nothing happens without `json`.
+/// Replaces the window's course with the course pack in `json` (common/course_pack.h). For a SCORM package, also loads
+/// progress from the learning platform and reports it there. Shows errors to the student. Does nothing if `json` is
+/// empty.
 void showPackedCourse(MainWindow& window, const std::string& json);
 
 } // namespace halab::app

@@ -22,14 +22,14 @@ PaneKeys::PaneKeys(RunPanes& run, QWidget& head, QStackedWidget& left)
 {
 }
 
-/// The bar, the guide, the picture, the inspector, what has happened.
+/// The order is header, guide, topology view, inspector, history.
 void PaneKeys::order() const
 {
     QWidget* last = nullptr;
     QWidget* tabs = m_run.panes()->tabs();
     QWidget* guide = &m_left;
     if (m_run.panes()->fold() == LabPanes::Fold::Everything)
-        std::swap(tabs, guide); // there the guide is one of the pages
+        std::swap(tabs, guide); // when fully collapsed, the guide is one of the tabs
     for (QWidget* pane : std::initializer_list<QWidget*>{&m_head, guide, tabs, m_run.canvas()->parentWidget(),
              m_run.panes()->edge(), m_run.right(), m_run.panes()->story(), m_run.history()}) {
         for (auto* widget : focusOrder(pane)) {

@@ -7,17 +7,17 @@ namespace halab::app {
 
 class RunPanes;
 
-/// A lab's page without a mouse: Tab goes as the eye goes, and F6 from pane to pane.
+/// Keyboard navigation on the lab page: Tab follows the visual order, and F6 moves between panes.
 class PaneKeys {
 public:
-    /// `left` is the pane beside the picture.
+    /// `left` is the pane to the left of the topology view.
     PaneKeys(RunPanes& run, QWidget& head, QStackedWidget& left);
 
-    /// The order is made when it is needed, because panes change what they hold.
+    /// Rebuilds the tab order. Call it just before moving the focus, because the panes' contents change.
     void order() const;
-    /// Gives a pane the keyboard. False: there is nothing to do in it.
+    /// Moves the focus into `pane`. Returns false if it has no focusable widget.
     bool enter(QWidget* pane) const;
-    /// From the pane that has the keyboard to another one.
+    /// Moves the focus to the next (1) or previous (-1) pane.
     void cycle(int by) const;
 
 private:

@@ -31,7 +31,7 @@ PauseBar::PauseBar(LabController& controller, RunPanes& run, QWidget* page)
     connect(m_goOn, &QPushButton::clicked, this, &PauseBar::goOn);
     connect(&controller, &LabController::pauseChanged, this, &PauseBar::tell);
     connect(&controller, &LabController::snapshotChanged, this, [this] {
-        if (isHidden() == m_controller.isPaused()) // a run that was brought back stands still from its first moment
+        if (isHidden() == m_controller.isPaused()) // a restored run is paused from its first snapshot
             tell();
     });
     connect(run.rewind(), &Rewind::moved, this, &PauseBar::tell);
@@ -39,8 +39,8 @@ PauseBar::PauseBar(LabController& controller, RunPanes& run, QWidget* page)
     hide();
 }
 
-/// The guide says that it waits for its reader, the picture says what has happened. Of a pause that somebody has asked
-/// for, the head of a small window has only a sign.
+/// Normally the guide explains a wait before a step, and the topology view explains a pause at an event. For a manual
+/// pause, the header of a small window shows only a symbol.
 void PauseBar::tell()
 {
     const auto* panes = m_run.panes();

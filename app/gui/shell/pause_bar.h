@@ -10,8 +10,8 @@ class LabController;
 class RunPanes;
 class WrapLabel;
 
-/// Below the panes: why time stands still, and the button that lets it go on. It is there while the pane that says so
-/// is out of sight, as behind the tabs of a phone.
+/// A bar below the panes that says why the lab is paused and has a button to continue. It appears only while the pane
+/// with that information is hidden, for example behind a tab on a phone.
 class PauseBar : public QFrame {
     Q_OBJECT
 

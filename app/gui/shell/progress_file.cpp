@@ -81,7 +81,6 @@ void ProgressFile::open(const QString& path)
     tell(m_pages.window(), said);
 }
 
-/// `count`: of the labs in the file.
 QString ProgressFile::describe(const QStringList& changed, qsizetype count) const
 {
     constexpr qsizetype namedMax = 8;

@@ -1,6 +1,6 @@
 #pragma once
 
-// The file that brings a student's progress to another browser or desktop (gui/learn/course/course_progress.h).
+// Saves and loads the file that transfers a student's progress to another browser or desktop (see CourseProgress).
 
 #include <QObject>
 
@@ -17,11 +17,12 @@ public:
 
     static bool isOne(const QString& path);
 
-    /// Asks where.
+    /// Asks for a file name and saves the progress there.
     void save();
     void saveTo(const QString& path);
+    /// Asks for a progress file and loads it.
     void choose();
-    /// Adds what is better than here, and says what that was.
+    /// Imports the results that are better than the local ones, and shows a summary.
     void open(const QString& path);
 
 private:

@@ -36,10 +36,10 @@ QString titleOf(const LabController& controller)
     return snapshot ? shownLine(snapshot->guide.title) : QString();
 }
 
-/// Whether a lab of the program is still the one that was recorded.
+/// Returns true if the listed `lab` still has the same files as the recorded one.
 bool isLabOf(const LabInfo& lab, const lab::RecordedLab& recorded)
 {
-    if (lab.isOfCourse() && lab.id != QString::fromStdString(recorded.id)) // the others are not known by that id
+    if (lab.isOfCourse() && lab.id != QString::fromStdString(recorded.id)) // only course labs are listed under that ID
         return false;
     const auto machine = makeMachineHost();
     const auto exercise = lab::loadExercise(machine->host().disk(), lab.folder.toStdString(), recorded.timing);
@@ -49,7 +49,8 @@ bool isLabOf(const LabInfo& lab, const lab::RecordedLab& recorded)
     });
 }
 
-/// The recorded lab in a folder of its own, which stays as long as `owner`: the lab may begin anew.
+/// Writes the recorded lab to a temporary folder. The folder lives as long as `owner`, because the lab may be
+/// restarted.
 Result<std::string> layOut(const lab::RecordedLab& recorded, const QObject& owner)
 {
     const auto folder =
@@ -88,7 +89,7 @@ void RunFiles::open(const QString& path, const QString& link)
     m_page->panes()->focusPicture();
 }
 
-/// The recorded lab is opened as any lab is, with the questions that this may need; then the run comes back in it.
+/// Opens the recorded lab in the normal way, with any prompts, and then replays the run in it up to `moment`.
 void RunFiles::goOn(Time moment)
 {
     const auto& recording = *m_page->recording();

@@ -12,24 +12,26 @@ class LabOpener;
 class RecordingPage;
 class WindowPages;
 
-/// Runs as files: saved, opened to be looked at, and told in a report.
+/// Saves runs as recordings and reports, and opens recordings for viewing.
 class RunFiles : public QObject {
     Q_OBJECT
 
 public:
     RunFiles(LabController& controller, WindowPages& pages, LabOpener& labs);
 
-    /// A run that somebody has saved, to look at. What is wrong with the file is said. `link`: the fragment of the
-    /// link that it was made from.
+    /// Opens a recording, or shows why the file is invalid. `link` is the fragment of the link that produced the
+    /// recording, if any.
     void open(const QString& path, const QString& link = {});
+    /// Asks for a recording and opens it.
     void choose();
     void save();
-    /// Of the recording that is looked at, or of the lab that runs.
+    /// Saves a report of the recording on screen, or of the running lab.
     void report();
-    RecordingPage* page() const { return m_page; } ///< null before there was a recording
+    RecordingPage* page() const { return m_page; } ///< Returns nullptr until a recording has been opened.
 
 Q_SIGNALS:
-    void linkGoesOn(halab::Duration at); ///< the run of a link is to go on from there
+    /// Asks to continue a link's run as a live lab, from time `at` after its start.
+    void linkGoesOn(halab::Duration at);
 
 private:
     void goOn(Time moment);

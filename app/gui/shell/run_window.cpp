@@ -1,4 +1,4 @@
-// halab [LAB]: the window.
+// Entry point of `halab [LAB]`: parses the flags and runs the GUI.
 
 #include "gui/shell/run_window.h"
 
@@ -82,7 +82,7 @@ int runWindow(const Arguments& arguments)
     }
 
     auto application = makeApplication();
-    std::setlocale(LC_NUMERIC, "C"); // Qt took the user's; the originals' formats know no decimal comma
+    std::setlocale(LC_NUMERIC, "C"); // Qt set the user's locale, but Prometheus formats have no decimal comma
     QApplication::setOrganizationName(QStringLiteral("halab"));
     QApplication::setApplicationName(QStringLiteral("halab"));
     QApplication::setApplicationDisplayName(QStringLiteral("HA Lab"));

@@ -30,7 +30,7 @@ WatchPage* RunningClusters::page()
     connect(m_page, &WatchPage::twinMade, &m_labs, [this](const QString& folder) { m_labs.openFolder(folder, {}); });
     connect(m_page, &WatchPage::drillWanted, &m_drill, &LabDrill::showCopy);
     connect(&m_pages, &WindowPages::currentChanged, m_page, [this] {
-        if (!m_pages.isFront()) // another lab is open: nobody looks any more
+        if (!m_pages.isFront()) // another lab was opened, so stop watching
             m_page->leave();
     });
     return m_page;

@@ -12,16 +12,16 @@ class LabOpener;
 class WatchPage;
 class WindowPages;
 
-/// Clusters that run somewhere, and are watched here. A failure of one is rehearsed in a lab of its own.
+/// Opens the page for watching a live cluster. Failures are tried on a copy of it, in a separate lab or a drill.
 class RunningClusters : public QObject {
     Q_OBJECT
 
 public:
     RunningClusters(WindowPages& pages, Explainer& explainer, LabOpener& labs, LabDrill& drill);
 
-    void choose(); ///< asks for the addresses
+    void choose(); ///< Asks for the servers' addresses and starts watching them.
     void open(const running::WatchOptions& options);
-    WatchPage* page(); ///< made when it is first asked for
+    WatchPage* page(); ///< Returns the watch page, creating it on first use.
 
 private:
     WindowPages& m_pages;

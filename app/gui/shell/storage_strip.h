@@ -5,7 +5,7 @@
 
 namespace halab::app {
 
-/// At the window's upper edge, once a browser has refused to keep something. It never takes the keyboard.
+/// A warning bar at the top of the window, shown after the browser has failed to store data. It never takes the focus.
 class StorageStrip : public Strip {
     Q_OBJECT
 

@@ -26,13 +26,14 @@ namespace halab::app {
 
 namespace tab_keeper {
 
-constexpr int keepEveryMs = 2000; ///< a tab may end without a word, as on a phone
+/// Saving is periodic because a tab can be killed without warning, for example on a phone.
+constexpr int keepEveryMs = 2000;
 
-// The members of records. One that a later version does not know reads as empty.
-constexpr QLatin1String run{"run"}, edits{"edits"}, isFinished{"isFinished"}; // of an exercise
+// Field names of the stored records. A missing field, as in a record of another version, reads as empty.
+constexpr QLatin1String run{"run"}, edits{"edits"}, isFinished{"isFinished"}; // exercise record
 constexpr QLatin1String files{"files"}, title{"title"}, about{"about"}, notes{"notes"}, source{"source"},
-    isCopy{"isCopy"}, isUnsaved{"isUnsaved"}; // of the cluster, with edits
-constexpr QLatin1String id{"id"}; // of the dropped lab, with files
+    isCopy{"isCopy"}, isUnsaved{"isUnsaved"}; // cluster record, which also has editsField
+constexpr QLatin1String id{"id"}; // record of the dropped lab, which also has filesField
 
 QString keyOf(const QString& labId) { return QStringLiteral("lab/") + labId; }
 
@@ -54,7 +55,7 @@ lab::SavedRun runIn(const QCborMap& record)
     return lab::savedRunFrom(record.value(run).toString().toStdString()).value_or(lab::SavedRun());
 }
 
-/// The tab's own run, unless that has nothing in it: then as far as any tab has come.
+/// Returns the options for resuming a lab: this tab's run or, if that is empty, the saved run that all tabs share.
 LabOpener::How howToGoOn(const QString& labId, const QString& timing)
 {
     const auto record = read(keyOf(labId));
@@ -73,7 +74,7 @@ TabKeeper::TabKeeper(LabController& controller, WindowPages& pages, LabOpener& l
     , m_labs(labs)
 {
     connect(&controller, &LabController::opened, this, [this] {
-        if (++m_runs > 1) // started over meanwhile
+        if (++m_runs > 1) // the lab was restarted in the meantime
             m_return = Return::None;
     });
     connect(&controller, &LabController::changed, this, [this] {
@@ -94,7 +95,7 @@ TabKeeper::TabKeeper(LabController& controller, WindowPages& pages, LabOpener& l
     auto* timer = new QTimer(this);
     connect(timer, &QTimer::timeout, this, [this] {
         keep();
-        askForCluster(); // not every change is announced
+        askForCluster(); // not every change emits a signal
     });
     timer->start(tab_keeper::keepEveryMs);
 }
@@ -149,9 +150,9 @@ bool TabKeeper::keep()
     if (page->cluster()->isCluster())
         return m_cluster && store(clusterRecord());
     const auto& runs = page->branching()->runs();
-    if (runs.at(runs.current()).isTried) // no run of the student's
+    if (runs.at(runs.current()).isTried) // played by the lab, not by the student
         return store(m_record) && !m_labs.hasWork();
-    auto record = m_record; // of a finished exercise it keeps the last step
+    auto record = m_record; // a finished exercise retains its last step
     const auto& guide = snapshot->guide;
     record.insert(kept::isFinished, guide.finished);
     if (guide.ready && !guide.finished) {
@@ -168,8 +169,8 @@ bool TabKeeper::store(const QCborMap& record)
     return m_isStored && m_hasLab;
 }
 
-/// No lab starts with a file that its node refuses. So the cluster is kept with the texts that it began with, and
-/// what has changed in them comes back as an edit.
+/// A lab cannot start with a file that its node rejects. The cluster is therefore stored with its original file
+/// contents, and the changes are restored as edits.
 void TabKeeper::askForCluster()
 {
     const auto snapshot = m_controller.snapshot();
@@ -266,7 +267,7 @@ bool TabKeeper::reopenCluster()
         m_reopened = Location::cluster;
         m_labs.openCluster(start);
         m_reopened.clear();
-        // A repair is the difference between the user's own files before and after it, whatever else has changed.
+        // Repairs are computed against the user's original files, regardless of other changes.
         if (auto read = start; read.files && m_return == Return::Waits) {
             read.lab = read.files->cluster().value_or(read.lab);
             m_pages.lab()->cluster()->panel()->begin(read);

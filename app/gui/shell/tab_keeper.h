@@ -1,8 +1,8 @@
 #pragma once
 
-// What a browser's tab keeps of the labs that ran in it, so that Back, Forward and a reload lose no work: of each
-// exercise the finished steps and what was written for its nodes, the last cluster of one's own, and the last lab that
-// was dropped. A desktop has none of this, and asks before anything is lost.
+// Stores the state of labs in the browser tab, so that Back, Forward and a reload lose no work. It covers the finished
+// steps and node edits of each exercise, the user's last own cluster, and the last lab dropped on the page. The desktop
+// build has no such store and asks before discarding work.
 
 #include "exercise/guide_view.h"
 #include "gui/shell/location.h"
@@ -28,31 +28,31 @@ class TabKeeper : public QObject {
 public:
     TabKeeper(LabController& controller, WindowPages& pages, LabOpener& labs);
 
-    /// A lab is about to run with these options. Where the tab has left it at that very step, they become those of
-    /// that run, and its edits come back.
+    /// Called before a lab starts. If the tab has a stored run at the same step, changes `options` to those of that run
+    /// and later restores its edits.
     void begin(const QString& labId, const Location& location, lab::SessionOptions& options);
-    /// Writes down the lab that runs, which also happens by itself every few seconds. False where a reload would lose
-    /// it.
+    /// Saves the running lab, as also happens automatically every few seconds. Returns false if a reload would still
+    /// lose it.
     bool keep();
-    /// The student gives up the changes in the lab that runs.
+    /// Discards the stored edits of the running lab, or the whole record of a cluster, and stops storing the lab.
     void forget();
-    /// Opens an exercise, the cluster or the dropped lab where it was left. False where the tab does not have it.
-    /// `timing` is for an exercise that begins anew.
+    /// Reopens an exercise, the cluster or the dropped lab where it was left. Returns false if the tab does not have
+    /// it. `timing` applies to an exercise that starts from the beginning.
     bool reopen(const Location& location, const QString& timing = {});
 
-    /// Whether the browser has to ask before it leaves the page. It does not tell a reload from the end of the tab.
-    /// `withSteps`: finished steps count, too.
+    /// Returns true if the browser should ask before leaving the page. Browsers do not distinguish a reload from
+    /// closing the tab. With `includeSteps`, finished steps also count as work.
     bool isAtStake(bool withSteps);
-    /// One that has changes which nobody has saved, and that does not run now.
+    /// Returns true if the tab has stored a cluster with unsaved changes that is not running now.
     bool hasWaitingCluster() const;
 
 Q_SIGNALS:
-    void said(const QString& text); ///< what was brought back, and what began anew
-    void outdated(); ///< that was said of another step
+    void said(const QString& text); ///< Tells the user what was restored and what started afresh.
+    void outdated(); ///< Emitted when the last notice no longer applies because the step has changed.
 
 private:
     struct ClusterState {
-        std::map<std::string, std::string> files; ///< of a lab that starts it
+        std::map<std::string, std::string> files; ///< The files of a lab that starts this cluster.
         QMap<QString, lab::NodeSettings> nodes;
     };
 
@@ -63,22 +63,24 @@ private:
     bool reopenCluster();
     bool reopenOwnLab();
     void bringBack(const lab::GuideView& guide);
+    /// Returns sentences that tell the user which parts of the run could not be restored.
     QStringList whatBeganAnew(const lab::GuideView& guide) const;
 
     LabController& m_controller;
     WindowPages& m_pages;
     LabOpener& m_labs;
     QString m_labId;
-    QString m_key; ///< of the lab that runs; empty: the tab keeps nothing of it
-    QString m_reopened; ///< the key of the one that reopen() has asked for
-    QCborMap m_record; ///< as it was written last
-    bool m_isStored = false; ///< that outlives a reload
-    bool m_hasLab = false; ///< so do the lab's own files
-    enum class Return { None, Waits, UnderWay } m_return = Return::None; ///< of m_record into the run
-    std::optional<int> m_saidOf; ///< the step
-    int m_runs = 0; ///< of this lab
-    std::optional<ClusterState> m_cluster; ///< none while it is asked for
-    std::shared_ptr<TemporaryFolder> m_folder; ///< of the dropped lab
+    QString m_key; ///< Storage key of the running lab; empty if the lab is not stored.
+    QString m_reopened; ///< Storage key of the lab that reopen() is opening.
+    QCborMap m_record; ///< The record that was written last.
+    bool m_isStored = false; ///< Whether m_record will survive a reload.
+    bool m_hasLab = false; ///< Whether the lab's files will be available after a reload.
+    /// Progress of restoring m_record into the running lab.
+    enum class Return { None, Waits, UnderWay } m_return = Return::None;
+    std::optional<int> m_saidOf; ///< The step to which the last notice refers.
+    int m_runs = 0; ///< How many times the current lab has been started.
+    std::optional<ClusterState> m_cluster; ///< std::nullopt while fetchClusterState() is pending.
+    std::shared_ptr<TemporaryFolder> m_folder; ///< Holds the files of the dropped lab.
 };
 
 } // namespace halab::app

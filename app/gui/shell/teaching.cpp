@@ -45,7 +45,7 @@ namespace halab::app {
 
 namespace {
 
-/// How many of the class have given which answer to a question of a lab.
+/// Counts how many students gave each answer to one question of a lab.
 QMap<QString, int> votesOf(const classroom::Roster& roster, const QString& lab, const QString& question)
 {
     QMap<QString, int> votes;
@@ -55,7 +55,8 @@ QMap<QString, int> votesOf(const classroom::Roster& roster, const QString& lab, 
     return votes;
 }
 
-// What a class that was interrupted needs beside its copy: its address, and the folders of labs that are in no list.
+// Returns the settings key for data needed to resume an interrupted class that is not in its backup: the address, and
+// the folders of unlisted labs.
 QString keptOfClass(const char* what) { return QStringLiteral("teaching/") + QLatin1String(what); }
 
 LabInfo labInFolder(const LabList& list, const QString& folder)
@@ -81,13 +82,14 @@ Teaching::Teaching(LabController& controller, WindowPages& pages, LabOpener& lab
     connect(m_seat, &ClassSeat::replacing, this, [this] {
         if (!can(Ability::Sockets))
             return;
-        while (m_pages.isFront()) // else "Start over" would run files that nobody has agreed to
+        while (m_pages.isFront()) // otherwise "Start over" would run files that the student has not consented to
             m_pages.goBack();
         m_pages.lab()->cluster()->letGo();
         m_labs.goHome();
     });
     connect(&labs.list(), &LabList::changed, this, &Teaching::lookAtLabs);
-    connect(qGuiApp, &QGuiApplication::applicationStateChanged, this, &Teaching::lookAtLabs); // back from an editor
+    // the teacher may be returning from an editor
+    connect(qGuiApp, &QGuiApplication::applicationStateChanged, this, &Teaching::lookAtLabs);
 }
 
 QList<QWidget*> Teaching::makeStrips(QWidget* parent)
@@ -101,7 +103,7 @@ QList<QWidget*> Teaching::makeStrips(QWidget* parent)
     connect(m_strip, &DeskStrip::discardWanted, this, [this] {
         ask(m_pages.window(), tr("Discard the interrupted class?"), tr("This deletes its seats and results."),
             tr("Discard the class"), [this] {
-                if (ClassCopy::interrupted()) // else another window has continued it
+                if (ClassCopy::interrupted()) // otherwise another window has resumed it
                     ClassCopy::remove();
                 showStrip();
             });
@@ -152,7 +154,7 @@ void Teaching::present()
     });
 }
 
-/// At once: its windows listen to the lab, and would stay.
+/// Deletes the stage immediately: its windows are connected to the lab and would otherwise stay open.
 void Teaching::endPresentation()
 {
     delete std::exchange(m_stage, nullptr);
@@ -176,7 +178,6 @@ void Teaching::openClass()
         tr("Cancel"));
 }
 
-/// The open one, the next one of the plan, or the next one of the course.
 LabInfo Teaching::firstExercise() const
 {
     if (m_pages.isInLab() && !m_pages.lab()->cluster()->isCluster())
@@ -188,7 +189,6 @@ LabInfo Teaching::firstExercise() const
     return m_labs.next().value_or(m_labs.labs().value(0));
 }
 
-/// The list, the lab that is open, and those that the class has had from other folders.
 QList<LabInfo> Teaching::exercises() const
 {
     auto all = m_labs.labs();
@@ -201,7 +201,7 @@ QList<LabInfo> Teaching::exercises() const
     return all;
 }
 
-/// Our own labs are offered, too: to a student whose HA Lab lacks them.
+/// Built-in labs are bundled too, for students whose HA Lab lacks them.
 void Teaching::prepare(const LabInfo& lab, const QString& timing, const Ready& then)
 {
     if (!lab.error.isEmpty())
@@ -377,7 +377,7 @@ void Teaching::askForSeat(const QString& place, const QString& name)
 void Teaching::openTask(const QString& lab, const QString& timing, int step, const lab::SavedRun& run)
 {
     for (auto* question : m_pages.window()->findChildren<OpeningDialog*>())
-        question->reject(); // it may be about files that were replaced since
+        question->reject(); // it may refer to files that have since been replaced
     const auto known = m_labs.list().find(lab);
     if (!known || !run.steps.empty())
         return m_labs.open(lab, {.timing = QString::fromStdString(run.timing), .resume = run});
@@ -385,7 +385,7 @@ void Teaching::openTask(const QString& lab, const QString& timing, int step, con
     const auto exercise = lab::loadExercise(machine->host().disk(), known->folder.toStdString(),
         known->timings.contains(timing) ? timing.toStdString() : std::string());
     if (!exercise)
-        return m_labs.open(lab, {.timing = timing}); // which says what is wrong with it
+        return m_labs.open(lab, {.timing = timing}); // which reports the error
     std::vector<std::string> steps;
     steps.reserve(exercise->steps.size());
     for (const auto& one : exercise->steps)

@@ -1,6 +1,7 @@
 #pragma once
 
-// The window in front of a class: a lab on the projector, the class itself, and the seat in somebody else's.
+// Coordinates the window's teaching features: presenting a lab on a projector, hosting a class, and joining one as a
+// student.
 
 #include "classroom/kept_class.h"
 #include "lab/saved_run.h"
@@ -33,42 +34,51 @@ public:
     Teaching(LabController& controller, WindowPages& pages, LabOpener& labs);
     ~Teaching() override;
 
-    /// The open lab on a projector, sentence by sentence (gui/teach/present/stage.h); from the class's page what the
-    /// class has to see while it works.
+    /// Presents the open lab on a projector, sentence by sentence (see gui/teach/present). On the class page, toggles
+    /// the projector view that the class sees while it works.
     void present();
     void endPresentation();
-    Stage* stage() const { return m_stage; } ///< null while nothing is presented
+    Stage* stage() const { return m_stage; } ///< Returns nullptr unless a presentation is running.
 
-    /// A class that students join, with the open exercise or the next one; asks on which address.
+    /// Asks for an address and hosts a class there, with the open exercise or the next one.
     void openClass();
-    /// Asks first where results would be lost.
+    /// Closes the class and calls `then`. Asks for confirmation first if results would be lost.
     void closeClass(const std::function<void()>& then);
-    bool isUnsaved() const; ///< results of a class
-    /// Joins somebody else's class; asks for a name, and without a place for that, too. With the place of a
-    /// class in which this machine has a seat it asks nothing: the tab's own seat is taken again, another is offered.
+    bool isUnsaved() const;
+    /// Joins a class as a student. Asks for a name, and for the address if none is given. If this machine already has a
+    /// seat in that class, there is no dialog: this tab's own seat is resumed, and any other is offered.
     void joinClass(const QString& place = {});
-    ClassDesk* desk() const { return m_desk; } ///< null before a class was opened
+    ClassDesk* desk() const { return m_desk; } ///< Returns nullptr until a class has been opened.
     ClassPage* page() const { return m_page; }
     ClassSeat* seat() const { return m_seat; }
     CourseDay& day() const { return *m_day; }
-    /// For the whole class. Asks first where students cannot get it.
+    /// Starts `lab` for the whole class. Asks for confirmation first if there is a problem with sending it to the
+    /// students.
     void beginExercise(const LabInfo& lab);
-    /// The student's and the teacher's bar, for above the pages. Once.
+    /// Creates the student's and the teacher's status bars, which go above the pages. Call it only once.
     QList<QWidget*> makeStrips(QWidget* parent);
 
 private:
     void makePage();
+    /// Asks for the address on which to host the class, then opens it. Resumes `interrupted` if given.
     void askForAddress(const std::optional<classroom::KeptClass>& before);
     void askForSeat(const QString& place, const QString& name);
+    /// Returns the exercise for a new class: the open one, else the next in the plan, else the next in the course.
     LabInfo firstExercise() const;
+    /// Returns the labs available to the class: the listed ones, the open one, and external ones that the class has
+    /// used.
     QList<LabInfo> exercises() const;
     using Ready = std::function<void(const classroom::Task& task, const std::string& parcel)>;
+    /// Builds the class's task and the bundle of lab files for the students, and passes both to `then`.
     void prepare(const LabInfo& lab, const QString& timing, const Ready& then);
     void showClass();
     void showStrip();
+    /// Updates the class's list of exercises and checks whether the current lab's files have changed.
     void lookAtLabs();
     void sendAgain();
     void chooseExercise();
+    /// Opens the exercise that the teacher has assigned, resuming `run` if it has steps and otherwise starting at
+    /// `step`.
     void openTask(const QString& lab, const QString& timing, int step, const lab::SavedRun& run);
 
     LabController& m_controller;

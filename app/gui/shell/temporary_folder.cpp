@@ -7,7 +7,7 @@ namespace halab::app {
 
 namespace {
 
-constexpr int checkedMax = 200; ///< of somebody's full folder
+constexpr int checkedMax = 200; ///< Limits the cleanup work in a crowded temporary directory.
 
 QString ownerFile(const QString& folder) { return QDir(folder).filePath(QStringLiteral(".owner")); }
 
@@ -17,7 +17,7 @@ TemporaryFolder::TemporaryFolder()
     : m_folder(QDir::temp().filePath(QStringLiteral("halab-cluster-XXXXXX")))
     , m_owner(ownerFile(m_folder.path()))
 {
-    m_owner.setStaleLockTime(0); // it is as long as its program lives, not for some seconds
+    m_owner.setStaleLockTime(0); // the lock lasts as long as the process, without a timeout
 }
 
 Result<std::shared_ptr<TemporaryFolder>> TemporaryFolder::make()
@@ -37,7 +37,7 @@ void TemporaryFolder::removeLeftovers()
     for (const auto& folder : folders) {
         const auto path = folder.absoluteFilePath();
         if (!QFileInfo::exists(ownerFile(path)))
-            continue; // of an older release, which may still run
+            continue; // belongs to an older release, which may still be running
         QLockFile owner(ownerFile(path));
         owner.setStaleLockTime(0);
         if (!owner.tryLock(0))

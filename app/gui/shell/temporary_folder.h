@@ -10,12 +10,12 @@
 
 namespace halab::app {
 
-/// A folder for a lab that runs, which goes with its owner. What a program has left that was killed goes with the next
-/// start.
+/// A temporary folder for a running lab, deleted with this object. Folders left by a killed process are removed at the
+/// next start.
 class TemporaryFolder {
 public:
     static Result<std::shared_ptr<TemporaryFolder>> make();
-    /// Those whose program is gone; others of this user may run meanwhile.
+    /// Deletes the folders whose process has ended. Those of other running instances are left alone.
     static void removeLeftovers();
 
     QString path() const { return m_folder.path(); }
@@ -24,7 +24,8 @@ private:
     TemporaryFolder();
 
     QTemporaryDir m_folder;
-    QLockFile m_owner; ///< says whose it is; it goes before the folder
+    /// Marks the folder as in use. Declared last, so that it is released before the folder is deleted.
+    QLockFile m_owner;
 };
 
 } // namespace halab::app

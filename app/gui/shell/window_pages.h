@@ -15,8 +15,8 @@ class HomePage;
 class LabController;
 class LabPage;
 
-/// The pages of the window: the start page, the lab, and where a cluster of one's own begins. Others stand in front of
-/// one of these, which waits meanwhile.
+/// The window's page stack. The three base pages are the start page, the lab page and the page for creating a cluster.
+/// Overlay pages, such as a drill or a recording, cover a base page. A covered lab is paused.
 class WindowPages : public QStackedWidget {
     Q_OBJECT
 
@@ -28,14 +28,14 @@ public:
     ClusterPage* cluster() const { return m_cluster; }
     bool isInLab() const;
 
-    /// One of the three, without any in front of it.
+    /// Shows one of the base pages, without any overlay.
     void showPage(QWidget* page, const Location& location);
-    /// Of the one of the three that is shown, or that waits behind others.
+    /// Returns the location of the current base page, even if an overlay covers it.
     const Location& location() const { return m_location; }
-    /// The way from the start page to what is shown. The back button goes it backwards.
+    /// Returns the locations from the start page to the current page. The Back button walks them in reverse.
     QList<Location> trail() const;
 
-    /// A page that stands in front of others when it is shown.
+    /// Creates and registers an overlay page, without showing it.
     template <class Page, class... Arguments> Page* addFront(Arguments&... arguments)
     {
         auto* page = new Page(arguments..., this);
@@ -45,17 +45,18 @@ public:
         connect(page, &Page::themeWanted, this, toggleTheme);
         return page;
     }
-    /// `link`: the fragment of the link that it shows.
+    /// Shows an overlay page. `link` is the fragment of the link that its content comes from, if any.
     void showFront(QWidget* page, const QString& link = {});
-    /// A page in front that waits as well while another one stands in front of it.
+    /// Makes an overlay stay on the back stack when another overlay opens, instead of being replaced by it.
     void setWaiting(QWidget* page) { m_waiting << page; }
+    /// Returns true if `page` is on the back stack, beneath the current overlay.
     bool isWaiting(QWidget* page) const { return isFront() && m_behind.contains(page); }
     bool isFront() const { return m_front.contains(currentWidget()); }
-    /// To the page behind the one in front.
+    /// Closes the current overlay and shows the page beneath it.
     void goBack();
 
 Q_SIGNALS:
-    void moved(); ///< trail() may be another one
+    void moved(); ///< Emitted when trail() may have changed.
 
 private:
     LabController& m_controller;
@@ -63,11 +64,12 @@ private:
     LabPage* m_lab;
     ClusterPage* m_cluster;
     QList<QWidget*> m_front;
-    QList<QWidget*> m_behind; ///< the pages that wait, the nearest one last
+    QList<QWidget*> m_behind; ///< The covered pages, topmost last.
+    /// The overlays passed to setStackable().
     QList<QWidget*> m_waiting;
     Location m_location;
-    QHash<const QWidget*, QString> m_links; ///< of pages in front
-    bool m_wasPaused = false; ///< before the lab had to wait
+    QHash<const QWidget*, QString> m_links; ///< Link fragment of each overlay.
+    bool m_wasPaused = false; ///< Whether the lab was already paused when an overlay covered it.
 };
 
 } // namespace halab::app

@@ -15,7 +15,7 @@ namespace {
 
 constexpr char placeKey[] = "window/place", maximizedKey[] = "window/maximized";
 
-/// In letters: 1440 × 900 with text of the usual size.
+/// In characters. The window is 1440 × 900 pixels at the default text size.
 constexpr double usualWidth = 110.8, usualHeight = 69.3, titleHeight = 3;
 
 qint64 areaOf(const QRect& box) { return box.isEmpty() ? 0 : qint64(box.width()) * box.height(); }

@@ -1,5 +1,7 @@
 #pragma once
 
+// Saves and restores the position and size of the main window.
+
 #include <QList>
 #include <QRect>
 
@@ -7,15 +9,15 @@ class QWidget;
 
 namespace halab::app {
 
-/// `wanted` within the free areas of the screens that are there now: on the one that it covers most, and whole.
-/// `title` is the height of what the system draws above a window.
+/// Moves and shrinks `requested` so that it lies entirely within the screen area that it overlaps most.
+/// `titleBarHeight` is reserved above it for the window decoration.
 QRect placeWithin(const QRect& wanted, const QList<QRect>& freeAreas, int title);
 
-/// Puts a window where it was left; the first time as large as it likes to be, or filling the screen where that is
+/// Restores the saved geometry. On the first start, uses the default size, or maximizes the window if the screen is
 /// smaller.
 void placeWindow(QWidget& window);
 
-/// For the next time.
+/// Saves the geometry in the settings for the next start.
 void keepPlace(const QWidget& window);
 
 } // namespace halab::app
