@@ -11,13 +11,13 @@ namespace halab::app {
 
 namespace {
 
-/// The window is told when something has happened, and otherwise for the clocks: less often where they show seconds,
-/// and nothing else moves.
+/// Delays until the next snapshot is published: shortly after an event, and otherwise periodically to advance the
+/// clocks. The longest delay applies if nothing moves except clocks that show seconds.
 constexpr int publishSoonMs = 40, publishForClocksMs = 120, publishForSecondsMs = 200;
-/// A snapshot costs by its links. Those of a large cluster are a millisecond apart for each link, up to this.
+/// The cost of a snapshot grows with its links, so snapshots are spaced by one millisecond per link, up to this limit.
 constexpr std::size_t apartMsMax = 400;
 
-/// It comes several times a second while nothing happens, and no view waits for what it changes.
+/// Returns true for events that occur several times a second in an idle lab and that no view needs to show promptly.
 bool isRoutine(const Event& event)
 {
     static constexpr std::array<std::string_view, 6> routine{
@@ -25,6 +25,8 @@ bool isRoutine(const Event& event)
     return std::ranges::find(routine, event.kind) != routine.end();
 }
 
+/// Returns true if the lab runs at normal speed or slower and no node shows a wait countdown, so that infrequent
+/// updates suffice.
 bool showsOnlySeconds(const lab::Snapshot& snapshot)
 {
     return snapshot.speed <= 1 &&
@@ -53,7 +55,8 @@ void EngineWorker::open(const lab::SessionOptions& options, quint64 generation,
     m_generation = generation;
     auto heard = options;
     heard.records = true;
-    heard.listener = [this](const Event& event) { hear(event); }; // it goes with the run, which this owns
+    // the listener is destroyed with the session, which this worker owns
+    heard.listener = [this](const Event& event) { hear(event); };
     opening(m_pilot, heard);
 }
 
@@ -107,7 +110,7 @@ void EngineWorker::runBegins()
 {
     m_time->begin(*session());
     Q_EMIT opened(m_generation);
-    // The first snapshot tells when the lab began: before the events, whose times count from there.
+    // Send a snapshot before the events: it holds the lab's start time, to which event times are relative.
     Q_EMIT snapshotMade(std::make_shared<const lab::Snapshot>(m_pilot.snapshot()), m_generation);
     publish();
 }
@@ -130,7 +133,7 @@ void EngineWorker::hear(const Event& event)
     publishSoonAfter(event);
 }
 
-/// Without an event: before a question.
+/// Schedules a snapshot if lab time is paused. Time can stop without an event, for example before a question.
 void EngineWorker::publishIfStopped()
 {
     if (session() && session()->world().speed() <= 0)
@@ -153,9 +156,9 @@ void EngineWorker::publish()
 
 void EngineWorker::publishSoonAfter(const Event& event)
 {
-    const bool standsStill = session() && session()->world().speed() <= 0; // maybe at this event
+    const bool standsStill = session() && session()->world().speed() <= 0; // possibly because of this event
     if (m_events.size() == eventsPerBatchMax / 2 && m_publisher->isActive())
-        m_publisher->start(0); // or a large cluster in a hurry would lose events
+        m_publisher->start(0); // otherwise a large cluster at high speed would overflow the batch
     if (!session() || (!standsStill && isRoutine(event)))
         return;
     m_hasNews = true;
@@ -190,7 +193,7 @@ void EngineWorker::request(quint64 number, const std::string& node, http::Reques
     const auto asked = session()->request(node, std::move(request), timeout,
         [this, number, done = std::move(done)](const Result<http::Response>& response) {
             m_requests.erase(number);
-            publishEvents(); // what the answer builds on comes before it
+            publishEvents(); // events that the response reflects must arrive before it
             if (response)
                 done({.status = response->status, .body = QByteArray::fromStdString(response->body)});
             else

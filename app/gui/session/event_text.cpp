@@ -19,13 +19,13 @@ QString eventSentence(const Event& event)
     const auto sentence = QString::fromStdString(lab::eventInWords(event));
     if (sentence.isEmpty())
         return eventFields(event);
-    const auto concluded = explain::concludedWords(event); // of a running cluster that is watched
+    const auto concluded = explain::concludedWords(event); // only set for events inferred from a watched live cluster
     return concluded.empty() ? sentence : sentence + QStringLiteral(" (%1)").arg(QString::fromStdString(concluded));
 }
 
 QString eventWithNode(const Event& event)
 {
-    const bool isOwnSentence = !event.text.empty(); // of whoever wrote it
+    const bool isOwnSentence = !event.text.empty(); // supplied by the event's emitter
     return isOwnSentence ? QStringLiteral("%1: %2").arg(QString::fromStdString(event.node), eventSentence(event))
                          : QString::fromStdString(lab::withNode(event, eventSentence(event).toStdString()));
 }

@@ -1,6 +1,6 @@
 #pragma once
 
-// A page of the inspector at work. Which pages there are, and of what, is in page_table.cpp.
+// Base class of the inspector's pages. page_table.cpp defines which pages exist for which kind of node.
 
 #include "exercise/snapshot.h"
 #include "gui/session/node_mark.h"
@@ -11,39 +11,43 @@
 
 namespace halab::app {
 
-/// What the inspector looks at: a node, or the cluster itself where none is chosen; as it is now, or as it was.
+/// What the inspector shows: the selected node, or the cluster if no node is selected, either live or at a past moment.
 struct Inspected {
-    QString node; ///< empty: the cluster
-    const lab::NodeView* view; ///< of the node; null: the cluster
-    lab::SnapshotPtr snapshot; ///< of that moment
-    PastMomentPtr past; ///< null: it is live
-    const explain::Deliveries& deliveries; ///< up to that moment
+    QString node; ///< Node name; empty for the cluster.
+    const lab::NodeView* view; ///< State of the node; nullptr for the cluster.
+    lab::SnapshotPtr snapshot; ///< Lab state at the inspected moment.
+    PastMomentPtr past; ///< nullptr in the live view.
+    const explain::Deliveries& deliveries; ///< Notification deliveries up to the inspected moment.
 };
 
+/// One tab of the inspector. The inspector drives it through the virtual functions.
 class InspectorPage : public QWidget {
     Q_OBJECT
 
 public:
     using QWidget::QWidget;
 
-    /// It has been opened, or is about another node now: what it shows is old. `show` follows.
+    /// Called when the page is opened or switches to another node, which makes its content stale. show() is called
+    /// next.
     virtual void open(const Inspected&) { }
-    /// Again and again while it is looked at: soon after news of the node, and at least once a second while it is live.
+    /// Updates the content. Called repeatedly while the page is visible: shortly after the node changes, and at least
+    /// once a second in the live view.
     virtual void show(const Inspected& what) = 0;
-    /// While it is looked at live: with each snapshot, up to 25 times a second, for what counts down.
+    /// Called with each live snapshot while the page is visible, up to 25 times a second. Meant for countdowns.
     virtual void follow(const Inspected&) { }
-    /// All that happens in the lab, whether the page is looked at or not.
+    /// Called with every batch of lab events, even while the page is hidden.
     virtual void add(const lab::EventBatch&) { }
-    /// Another lab.
+    /// Discards the page's state. Called when another lab is opened.
     virtual void clear() { }
-    /// Of a chart and its table the table alone, and back.
+    /// Sets whether a page that has both a chart and a table shows only the table.
     virtual void showTablesAlone(bool) { }
 
 Q_SIGNALS:
-    void changed(); ///< it has changed something in the node, and would like to be shown again
-    void emptied(); ///< the button that had the focus goes
-    void momentWanted(Time at, EventId event); ///< all views are to go there
-    void marksWanted(const halab::app::NodeMarks& marks); ///< in the picture, while the page is looked at
+    void changed(); ///< The page has modified the node and needs a refresh.
+    void emptied(); ///< The button that had the keyboard focus is about to disappear.
+    void momentWanted(Time at, EventId event); ///< Asks all views to jump to this time and event.
+    /// Asks the topology view to show `marks` while this page is visible.
+    void marksWanted(const halab::app::NodeMarks& marks);
 };
 
 } // namespace halab::app

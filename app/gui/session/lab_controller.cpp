@@ -16,10 +16,10 @@ namespace halab::app {
 
 namespace {
 
-constexpr int frameIntervalMs = 25; // smooth for what is so small, and half the work of 60 a second
+constexpr int frameIntervalMs = 25; // smooth enough for small glyphs, at about half the cost of 60 fps
 
-/// The lab may have gone on while a message is on its way in the picture. What costs points must not cost those of a
-/// step that nobody sees yet.
+/// Returns true if the engine is at a later step than the one shown, which can happen while a message is being
+/// animated. Hints and solutions must not cost points in a step that the student cannot see yet.
 bool isAhead(const lab::Session* run, const lab::SnapshotPtr& shown)
 {
     return run && shown && shown->guide.currentStep >= 0 && run->runner().currentStep() > shown->guide.currentStep;
@@ -33,12 +33,12 @@ LabController::LabController(QObject* parent)
     qRegisterMetaType<lab::SnapshotPtr>("halab::lab::SnapshotPtr");
     qRegisterMetaType<lab::EventBatch>("halab::lab::EventBatch");
     m_worker = new EngineWorker;
-    // Later, as from another thread: also where there is none.
+    // Always queue the signals, so that they behave the same on platforms without threads.
     const auto hear = [this](auto signal, auto slot) { connect(m_worker, signal, this, slot, Qt::QueuedConnection); };
     hear(&EngineWorker::snapshotMade, [this](const lab::SnapshotPtr& snapshot, quint64 generation) {
         if (generation != m_generation)
             return;
-        if (snapshot->speed > 0 && m_runsUnderWay == 0) // a run that is resumed goes faster by itself
+        if (snapshot->speed > 0 && m_runsUnderWay == 0) // the engine speeds up by itself when it resumes a run
             m_presentation.setSpeed(snapshot->speed);
         noteStandstill(*snapshot);
         Q_EMIT snapshotMade(snapshot);
@@ -52,13 +52,13 @@ LabController::LabController(QObject* parent)
         m_presentation.addEvents(events, Presentation::Clock::now());
         present();
     });
-    // What has long happened is shown without its messages.
+    // Replayed history is shown without message animations.
     hear(&EngineWorker::pastMade,
         [this](const lab::EventBatch& events, const lab::SnapshotPtr& snapshot, double done, quint64 generation) {
             if (generation != m_generation)
                 return;
             if (!m_snapshot)
-                Q_EMIT snapshotChanged(m_snapshot = snapshot); // it tells when the lab began
+                Q_EMIT snapshotChanged(m_snapshot = snapshot); // provides the lab's start time
             Q_EMIT eventsMade(events);
             Q_EMIT snapshotMade(snapshot);
             Q_EMIT eventsArrived(events);
@@ -74,7 +74,7 @@ LabController::LabController(QObject* parent)
     hear(&EngineWorker::opened, [this](quint64 generation) {
         if (generation != m_generation)
             return;
-        if (m_isBack && !m_isPaused) // whoever was impatient: there was no lab yet to let run
+        if (m_isBack && !m_isPaused) // the user unpaused before the lab existed
             run(m_options.speed, m_until);
         Q_EMIT opened();
     });
@@ -82,7 +82,7 @@ LabController::LabController(QObject* parent)
         if (generation != m_generation)
             return;
         m_open = false;
-        Q_EMIT pauseChanged(); // there is no time any more
+        Q_EMIT pauseChanged(); // the time controls no longer apply
         Q_EMIT failed(message);
     });
     hear(&EngineWorker::refused, &LabController::refused);
@@ -94,14 +94,14 @@ LabController::LabController(QObject* parent)
     hear(&EngineWorker::editsAtStake, [this](quint64 generation) {
         if (generation != m_generation)
             return;
-        Q_EMIT pauseChanged(); // the banner has told of the rehearsal
+        Q_EMIT pauseChanged(); // clears the dry run's progress from the banner
         Q_EMIT editsAtStake();
     });
     hear(&EngineWorker::startingAgain, [this](quint64 generation) {
         if (generation != m_generation)
             return;
         forgetRun();
-        m_isBack = true; // time runs on when it is there
+        m_isBack = true; // time resumes when the replay is complete
         Q_EMIT restarting();
         Q_EMIT pauseChanged();
         present();
@@ -136,7 +136,7 @@ void LabController::forgetRun()
 void LabController::open(const lab::SessionOptions& options)
 {
     m_options = options;
-    if (links::isFromLink(options)) // whoever asks
+    if (links::isFromLink(options)) // a lab from a link is always simulated, whoever opens it
         m_options.runtime = "simulated";
     const auto generation = beginOpening();
     Q_EMIT pauseChanged();
@@ -170,7 +170,7 @@ void LabController::openSolved()
     m_options.resume = {};
     auto options = m_options;
     if (m_snapshot)
-        options.seed = m_snapshot->seed; // it hides the same
+        options.seed = m_snapshot->seed; // selects the same hidden faults
     const auto generation = beginOpening();
     standStill({});
     m_isBack = true;
@@ -216,7 +216,6 @@ void LabController::close()
     Q_EMIT pauseChanged();
 }
 
-/// Gives the views what they may know by now, and the picture its messages.
 void LabController::present()
 {
     const auto generation = m_generation;
@@ -226,7 +225,7 @@ void LabController::present()
         if (m_isLanding)
             tellWhatLanded(*news.events);
     }
-    if (news.snapshot && generation == m_generation) { // a view may have left the lab
+    if (news.snapshot && generation == m_generation) { // a slot may have closed the lab
         m_snapshot = news.snapshot;
         Q_EMIT snapshotChanged(m_snapshot);
     }
@@ -301,7 +300,6 @@ void LabController::runUntil(lab::RunUntil until)
     present();
 }
 
-/// Of a step that let messages land: says what they brought.
 void LabController::tellWhatLanded(const std::vector<Event>& events)
 {
     const auto telling =
@@ -328,7 +326,7 @@ void LabController::setWaitsForReader(bool on)
         stopWaitingBeforeStep();
 }
 
-/// Later: the guide says it while it is being told the news.
+/// The resume is deferred, because the guide calls this while it handles an update.
 void LabController::noteShown(int step)
 {
     if (waitsBeforeStep() && step >= m_pause.beforeStep)
@@ -341,8 +339,8 @@ void LabController::stopWaitingBeforeStep()
         setPaused(false);
 }
 
-/// The engine has stopped its time by itself. What left at that moment is to be seen in the air. Where a step ended or
-/// a question comes, nothing is: there the last messages land, and the views know all.
+/// Messages sent at the moment of the pause stay visible in mid-flight. At the end of a step or before a question, the
+/// remaining messages arrive instead, so that the views are up to date.
 void LabController::noteStandstill(const lab::Snapshot& snapshot)
 {
     const auto& pause = snapshot.pause;
@@ -352,7 +350,8 @@ void LabController::noteStandstill(const lab::Snapshot& snapshot)
     }
     if (pause.number == m_pause.number) {
         const bool isShown = m_isPaused && m_pause.byLab && !m_pause.text.empty();
-        if (isShown && std::exchange(m_pause.text, pause.text) != pause.text) // the student has done what it asked for
+        // the student has done what the pause asked for
+        if (isShown && std::exchange(m_pause.text, pause.text) != pause.text)
             Q_EMIT pauseChanged();
         return;
     }
@@ -427,7 +426,7 @@ void LabController::solveStep()
 {
     const auto shown = m_snapshot;
     if (m_isPaused)
-        setPaused(false); // nothing is done while time stands still
+        setPaused(false); // the solution cannot run while time is paused
     callLater(m_worker, [this, shown] {
         if (!isAhead(m_worker->session(), shown))
             m_worker->ask(&lab::Pilot::solveStep);
@@ -449,7 +448,7 @@ quint64 LabController::request(const Request& asked, QObject* context, std::func
     request.body = asked.body.toStdString();
     if (!asked.body.isEmpty())
         request.headers.set("Content-Type", asked.contentType.toStdString());
-    if (asked.method != "GET" && !asked.target.startsWith("/api/v1/query")) // a long query is posted
+    if (asked.method != "GET" && !asked.target.startsWith("/api/v1/query")) // long queries use POST but change nothing
         stopWaitingBeforeStep();
     const auto number = ++m_lastRequest;
     const auto question = asked.method == "GET"
@@ -484,7 +483,7 @@ void LabController::cancel(quint64 request)
     m_presentation.dropAnswer(request);
     callLater(m_worker, [this, request] {
         m_worker->cancelRequest(request);
-        // An answer that was made before has been queued before this, and is dropped by then.
+        // Any earlier response was queued before this call and has been dropped by the time it runs.
         callLater(this, [this, request] { m_cancelled.remove(request); });
     });
 }

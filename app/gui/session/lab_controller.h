@@ -1,9 +1,9 @@
 #pragma once
 
-// The window's end of a running lab. The lab itself lives on an engine thread; what goes in are
-// requests, what comes out are immutable values: a snapshot and a batch of events, up to 25
-// times a second. The window's thread runs no node code. Every view hears of the lab through here, and in the order in
-// which the picture can show it (gui/session/presentation.h).
+// The GUI thread's interface to a running lab. The lab itself runs on an engine thread. The controller sends it
+// requests and receives immutable values: a snapshot and a batch of events, up to 25 times a second. No node code runs
+// on the GUI thread. All views get their updates from here, in step with the message animations of the topology view
+// (see PresentationQueue).
 
 #include "exercise/snapshot.h"
 #include "gui/kit/platform/engine_thread.h"
@@ -25,6 +25,7 @@ namespace halab::app {
 
 class EngineWorker;
 
+/// Opens and controls a lab on the engine thread, and forwards its snapshots and events to the views.
 class LabController : public LabAccess {
     Q_OBJECT
 
@@ -32,26 +33,28 @@ public:
     explicit LabController(QObject* parent = nullptr);
     ~LabController() override;
 
-    /// Opens a lab; a running one ends first. Answered by snapshotChanged, or failed.
+    /// Opens a lab asynchronously, closing any running one first. Emits snapshotChanged() on success, or failed().
     void open(const lab::SessionOptions& options);
-    /// The same lab from its beginning.
+    /// Restarts the current lab from the beginning.
     void reset();
     void close();
 
-    /// A simulated lab: its time can be run ahead, and its past changed.
+    /// Returns true if the lab is simulated, so that it can be fast-forwarded and rewound.
     bool isSimulated() const { return m_options.runtime == "simulated"; }
-    /// The real programs have no other time than the machine: it never stands still, and has one speed.
+    /// Returns true if the lab can be paused and its speed changed. Real binaries run on the system clock and allow
+    /// neither.
     bool hasOwnTime() const { return m_options.runtime != "binaries"; }
-    /// What was done in the run, and where it is now.
+    /// Calls `done` with the journal of the actions in this run and the current position in it.
     void journal(
         QObject* context, std::function<void(const lab::journal::Journal&, const lab::journal::Place& now)> done);
-    /// The run of a journal as far as `until`; time stands still there, and `why` is said. Its past comes by the same
-    /// signals as what happens, at once. Answered by opened, or failed.
+    /// Replays `journal` up to `until` and pauses there, showing `pauseText`. The replayed history is delivered without
+    /// delay, through the same signals as live updates. Emits opened() on success, or failed().
     void openAgain(const lab::journal::Journal& journal, const lab::journal::Place& until, const QString& why);
-    /// The same, and from there on to `end` what an exercise offers to try (GuideView::forks).
+    /// Replays `journal` up to `from` like openReplay(), then plays the exercise's alternative with index `fork` (see
+    /// GuideView::forks) up to `end`.
     void openFork(const lab::journal::Journal& journal, const lab::journal::Place& from, int fork,
         const lab::journal::Place& end, const QString& why);
-    /// The lab in the simulated world, as its own solution plays it; at its end time stands still.
+    /// Reopens the lab in the simulated world, plays its reference solution and pauses at the end.
     void openSolved();
 
     const lab::SessionOptions& options() const override { return m_options; }
@@ -59,115 +62,138 @@ public:
     lab::SnapshotPtr snapshot() const override { return m_snapshot; }
 
     void perform(const lab::LabCommand& command) override;
-    void setSpeed(double factor); ///< that time runs at, at once or when a pause ends
-    void setPaused(bool paused); ///< goes on at the speed that it had
-    /// Time stands still: asked for, at an event that was waited for, or where the exercise has placed a pause.
+    void setSpeed(double factor); ///< Takes effect immediately, or when the current pause ends.
+    void setPaused(bool paused); ///< Unpausing restores the previous speed.
+    /// Returns true if lab time is paused: by the user, at an awaited event, or at a pause defined by the exercise.
     bool isPaused() const override { return m_isPaused; }
-    /// Why it does so of itself; empty where somebody has pressed Pause.
+    /// Returns why the lab paused itself. The text is empty if the lab is running or the user pressed Pause.
     lab::PauseView pauseReason() const { return m_isPaused ? m_pause : lab::PauseView(); }
-    /// Lets time run until then. A message in the air lands first: that is the next event.
+    /// Runs lab time until the given condition. When stepping to the next event during a pause, the arrival of a
+    /// message that is still being animated counts as that event.
     void runUntil(lab::RunUntil until);
-    /// The same, and the lab does the current step meanwhile.
+    /// Runs lab time until the given condition while the lab plays the solution of the current step.
     void solveUntil(lab::RunUntil until);
+    /// Enables or disables the pauses that the exercise defines.
     void setLabPauses(bool on);
-    /// The guide keeps a finished step in sight until the student goes on. Time then waits before a step that depends
-    /// on it, until that step is shown or the student acts.
+    /// Set this if the guide keeps showing a finished step until the student continues. The lab then pauses before a
+    /// time-sensitive step, until that step is shown or the student acts.
     void setWaitsForReader(bool on);
     bool waitsForReader() const { return m_waitsForReader; }
+    /// Returns true if the lab is paused until the guide shows the next step. See setWaitsForReader().
     bool waitsBeforeStep() const { return m_isPaused && m_pause.beforeStep >= 0; }
-    void noteShown(int step); ///< by the guide, from 0
-    /// The last message of weight travels once more, slowly.
+    void noteShown(int step); ///< Called by the guide when it displays `step` (zero-based).
+    /// Replays the animation of the last significant message in slow motion.
     void showAgain();
     bool hasMessage() const { return m_presentation.hasMessage(); }
-    /// A message is on its way in the picture, and the views do not know yet what it brings.
+    /// Returns true if updates are withheld from the views because the message that caused them is still being
+    /// animated.
     bool isBehind() const { return m_presentation.isBehind(); }
     void noteOpened(const QString& what) override;
     void answer(const QString& questionId, const QString& value);
     void showHint(int index);
-    /// The current step begins again, with everything as it was then. Its past comes as with openAgain. Where that is
-    /// not possible, or the step could not be passed from there, it is replayFinishedSteps(), or editsAtStake comes.
+    /// Restarts the current step from the state in which it began. The history is delivered as by openReplay(). If that
+    /// is impossible, or the step cannot be passed from that state, falls back to replayFinishedSteps() or emits
+    /// retryWouldDiscardEdits().
     void tryStepAgain();
-    /// The current step begins again after the lab's own solutions of the finished ones, whose points stay.
+    /// Restarts the current step after replaying the reference solutions of the finished steps. Their points are kept.
     void replayFinishedSteps();
-    /// The lab does the current step, from its beginning where something was done in it already.
+    /// Plays the reference solution of the current step, restarting the step first if the student has already acted in
+    /// it.
     void solveStep();
-    void skipStep(); ///< goes on to the next one
-    void play(); ///< what the current step offers as a button
+    void skipStep();
+    void play(); ///< Runs the actions that the current step offers as a button.
 
     using LabAccess::request;
     quint64 request(const Request& asked, QObject* context, std::function<void(const Answer&)> done) override;
     void cancel(quint64 request) override;
 
-    /// Fires an alert as a Prometheus would, until it is resolved or ends. `done` hears why somebody did not take it,
-    /// or an empty text when all have.
+    /// Fires an alert the way Prometheus does, until it is resolved or ends. `done` receives the error if an
+    /// Alertmanager rejected it, or an empty string if all accepted it.
     void fire(const lab::PostedAlert& alert, QObject* context, std::function<void(const QString& refusal)> done);
     void resolve(quint64 alert);
 
-    // Of a cluster to play with.
+    // Editing the cluster of a playground.
     void addNode(lab::NodeKind kind, QObject* context, std::function<void(const QString& name)> done);
     void removeNode(const QString& node, QObject* context, std::function<void()> done);
+    /// Undoes removeNode().
     void restoreNode(const QString& node);
-    /// `done` hears what Session::redesign() returns, unless that is an error.
+    /// Applies a change to the machines or zones. Calls `done` with the session's result, but not on an error.
     void redesign(const lab::Redesign& change, QObject* context, std::function<void(const QString& result)> done);
-    /// The cluster as it is now, as the files of a lab folder.
+    /// Exports the current cluster as a lab folder and calls `done` with the file contents by path.
     void labFiles(QObject* context, std::function<void(const std::map<std::string, std::string>&)> done);
 
-    /// The run so far as the bytes of a file (lab/recording/recording.h); empty where it cannot be had, and it has been
-    /// said.
+    /// Calls `done` with the run so far as a recording file (lab/recording/recording.h). On failure, reports the error
+    /// to the user and passes an empty array.
     void recording(QObject* context, std::function<void(const QByteArray& file)> done);
 
     void settings(const QString& node, QObject* context, std::function<void(const lab::NodeSettings&)> done) override;
 
 Q_SIGNALS:
-    void redesigned(); ///< machines or zones were changed
-    /// As the lab was, before the picture can show it: for who keeps the past.
+    void redesigned(); ///< Emitted after machines or zones have changed.
+    /// Delivers each snapshot as the engine produced it, without waiting for animations. Meant for recording the
+    /// history.
     void snapshotMade(const halab::lab::SnapshotPtr& snapshot);
-    void eventsMade(const halab::lab::EventBatch& events); ///< the same of events, which come first
+    /// Delivers events without waiting for animations, before the snapshot that reflects them.
+    void eventsMade(const halab::lab::EventBatch& events);
+    /// Delivers events once the views may show them, in step with the message animations.
     void eventsArrived(const halab::lab::EventBatch& events);
-    /// Frame by frame while messages are under way, and once when the last has landed.
+    /// Emitted for each animation frame while messages are in flight, and once more after the last one has arrived.
     void messagesMoved(const std::vector<halab::app::MovingGlyph>& messages);
     void pauseChanged();
     void opened();
-    /// The views are to forget the run that they show: its current step begins again.
+    /// Emitted when the current step restarts. Views must discard the run that they show.
     void restarting();
-    /// Nothing has happened: to try the step again would replace files or flags that the student wrote before it.
+    /// Emitted if tryStepAgain() did nothing because it would overwrite files or flags that the student edited before
+    /// the step.
     void editsAtStake();
-    void notice(const QString& text); ///< something was done in another way than the student expects
-    void repeating(double done); ///< of openAgain and of a step that begins again: 0 to 1
-    void failed(const QString& message); ///< the lab could not be opened
-    /// A file, a flag or a node is not as the lab gave it any more.
+    void notice(const QString& text); ///< Informs the student that a request was carried out in an unexpected way.
+    void repeating(double done); ///< Reports the progress of openReplay() or of a step restart, from 0 to 1.
+    void failed(const QString& message); ///< Emitted if the lab could not be opened.
+    /// Emitted when the student changes a file, a flag or the set of nodes.
     void changed();
 
 private:
+    /// Emits the updates that m_presentation has released, and the positions of the animated messages.
     void present();
+    /// Runs lab time at `speed` (0 pauses) until the given condition. With `isSolving`, also plays the current step's
+    /// solution.
     void run(double speed, lab::RunUntil until, bool isSolving = false);
-    /// For another run; its number.
+    /// Resets the state for a new run and returns the run's generation number.
     quint64 beginOpening();
     void forgetRun();
+    /// Marks the lab as paused and shows `pauseText`. Sends no command to the engine.
     void standStill(const QString& why);
+    /// Resumes the lab if waitsBeforeStep() is true.
     void stopWaitingBeforeStep();
-    /// Brings what the engine thread found out to the window, unless `context` or the lab is gone by then.
+    /// Returns a function with which the engine thread posts a callback to the GUI thread. The callback is dropped if
+    /// `context` has been destroyed or the lab closed by then.
     std::function<void(std::function<void()>)> toWindow(QObject* context);
+    /// Sets the pause text to the first of `events` that has a description. Used after a single step has let animated
+    /// messages arrive.
     void tellWhatLanded(const std::vector<Event>& events);
+    /// Updates the pause state if `snapshot` shows that the engine has paused itself.
     void noteStandstill(const lab::Snapshot& snapshot);
 
     EngineWorker* m_worker = nullptr; ///< lives on m_thread
     std::unique_ptr<EngineThread> m_thread;
     lab::SessionOptions m_options;
-    lab::SnapshotPtr m_snapshot; ///< as presented
+    lab::SnapshotPtr m_snapshot; ///< The snapshot that the views currently show.
     Presentation m_presentation;
     QTimer m_frames;
-    int m_runsUnderWay = 0; ///< orders to the engine's time; what it did before them is past
-    lab::PauseView m_pause; ///< the last that the lab made itself
-    lab::RunUntil m_until = lab::RunUntil::Nothing; ///< what time runs to
+    /// Calls of run() that the engine has not handled yet. Until it has, the speed and pauses that it reports are
+    /// stale.
+    int m_runsUnderWay = 0;
+    lab::PauseView m_pause; ///< The most recent pause that the lab initiated.
+    lab::RunUntil m_until = lab::RunUntil::Nothing; ///< Condition at which lab time will pause.
     bool m_isPaused = false;
-    bool m_isBack = false; ///< in a run that stood still before: that is no news
-    bool m_isLanding = false; ///< the next event is what a message in the air brings
+    bool m_isBack = false; ///< The run is being replayed, so a pause in the next snapshot is old and is ignored.
+    bool m_isLanding = false; ///< The user stepped to the next event, which is the arrival of an animated message.
     bool m_hadMessages = false;
     bool m_waitsForReader = false;
     quint64 m_lastRequest = 0;
-    QSet<quint64> m_cancelled; ///< whose answers may be on their way already
-    quint64 m_generation = 0; ///< answers of a lab that was left are dropped
+    QSet<quint64> m_cancelled; ///< Responses to these may already be queued and must be dropped.
+    /// Incremented on each open and close, so that results from an earlier lab can be dropped.
+    quint64 m_generation = 0;
     bool m_open = false;
 };
 

@@ -5,13 +5,13 @@
 
 namespace halab::app {
 
-/// What another view has to say of a node in the picture.
+/// An annotation that another view places on a node in the topology view.
 struct NodeMark {
     QString text;
-    double strength = 0; ///< 0 to 1: how much its card is shaded
+    double strength = 0; ///< How strongly the node's card is shaded, from 0 to 1.
 
     bool operator==(const NodeMark&) const = default;
 };
-using NodeMarks = QMap<QString, NodeMark>; ///< by the nodes' names
+using NodeMarks = QMap<QString, NodeMark>; ///< Keyed by node name.
 
 } // namespace halab::app

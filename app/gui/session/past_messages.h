@@ -1,5 +1,7 @@
 #pragma once
 
+// Reconstructs the in-flight messages that the topology view draws for a past moment.
+
 #include "gui/session/message_animator.h"
 #include "host/trace.h"
 
@@ -9,13 +11,13 @@
 
 namespace halab::app {
 
-/// Of the lab's time: so long before a moment a message may have been sent to be seen on its way.
+/// How long after it was sent, in lab time, a message is drawn as in flight when viewing the past.
 inline constexpr Duration pastMessageTime = std::chrono::milliseconds{700};
 
-/// The messages that were on their way at a moment of the past. `events` are in order of time.
+/// Returns the messages to draw as in flight at a past `moment`. `events` must be sorted by time.
 template <class Events> std::vector<MovingGlyph> messagesAt(const Events& events, Time moment)
 {
-    /// At the moment in which it is sent it would be hidden by its sender.
+    /// At progress 0, the sender's card would hide the message.
     constexpr double progressAtFirst = 0.35;
     std::vector<MovingGlyph> messages;
     for (auto event = std::ranges::upper_bound(events, moment, {}, &Event::at); event != events.begin();) {
@@ -24,7 +26,7 @@ template <class Events> std::vector<MovingGlyph> messagesAt(const Events& events
         if (since > pastMessageTime || messages.size() >= MessageAnimator::glyphsMax)
             break;
         auto glyph = MessageAnimator::glyphOf(*event);
-        const auto isLike = [&](const MovingGlyph& other) { // gossip repeats itself
+        const auto isLike = [&](const MovingGlyph& other) { // gossip is retransmitted
             return other.from == glyph->from && other.to == glyph->to && other.glyph == glyph->glyph;
         };
         if (glyph && !glyph->to.isEmpty() && glyph->to != glyph->from && std::ranges::none_of(messages, isLike)) {

@@ -1,6 +1,6 @@
 #pragma once
 
-// One moment of the past as the panes show it: what was recorded of it, and what the trace tells up to there.
+// The data that the panes show when the user views the past.
 
 #include "exercise/snapshot.h"
 #include "explain/deliveries.h"
@@ -16,15 +16,17 @@ namespace halab::app {
 
 class ViewHistory;
 
+/// The lab's state at one past moment: the recorded snapshot and API responses, and the deliveries up to that moment.
 class PastMoment {
 public:
-    /// `history` has to outlive it; `events` are read now.
+    /// `history` must outlive this object. `events` is only read in the constructor.
     PastMoment(const ViewHistory& history, const std::deque<Event>& events, Time at);
 
     Time at() const { return m_snapshot->now; }
     const lab::SnapshotPtr& snapshot() const { return m_snapshot; }
     const explain::Deliveries& deliveries() const { return m_deliveries; }
-    /// What a node had last answered to GET `target` by then; parameters are left out.
+    /// Returns the node's latest response to GET `target` at this moment, or std::nullopt if none was recorded. Ignores
+    /// the query string.
     std::optional<QByteArray> answer(const QString& node, const QByteArray& target) const;
 
 private:
@@ -33,6 +35,6 @@ private:
     explain::Deliveries m_deliveries;
 };
 
-using PastMomentPtr = std::shared_ptr<const PastMoment>; ///< null: it is live
+using PastMomentPtr = std::shared_ptr<const PastMoment>; ///< nullptr stands for the live view.
 
 } // namespace halab::app

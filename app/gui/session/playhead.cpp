@@ -12,7 +12,7 @@ void Playhead::setRun(Time start, Time begin, Time end)
     m_begin = begin;
     m_end = end;
     Q_EMIT runChanged();
-    if (m_moment && *m_moment < begin) { // it has been forgotten meanwhile
+    if (m_moment && *m_moment < begin) { // that part of the history has been evicted
         m_moment = begin;
         Q_EMIT moved();
     }

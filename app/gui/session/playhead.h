@@ -9,39 +9,45 @@
 
 namespace halab::app {
 
-/// The moment that all views show: the newest one while it is live, else one of the past. The run goes on meanwhile.
+/// The point in time that all views show: the latest one in the live view, otherwise a past one. The lab keeps running
+/// either way.
 class Playhead : public QObject {
     Q_OBJECT
 
 public:
     using QObject::QObject;
 
-    /// What can be shown: from `begin` to `end`, which grows. `start` is where the lab's clock began.
+    /// Sets the viewable range, from `begin` to the growing `end`. `start` is the time at which the lab's clock
+    /// started.
     void setRun(Time start, Time begin, Time end);
     void clear();
-    /// The run has ended, as that of a recording: its last moment is of the past, too, and nothing is live.
+    /// Marks the run as finished, as a recording is. A finished run has no live view: even its last moment is in the
+    /// past.
     void setOver(bool over) { m_isOver = over; }
     bool isOver() const { return m_isOver; }
 
     Time start() const { return m_start; }
+    /// Returns the earliest moment that can be shown.
     Time begin() const { return m_begin; }
+    /// Returns the latest moment that can be shown.
     Time end() const { return m_end; }
     bool isLive() const { return !m_moment; }
     Time moment() const { return m_moment.value_or(m_end); }
 
-    /// The event by which the moment was chosen; 0 where it was the time alone.
+    /// Returns the event that the user jumped to, or 0 if only a time was selected.
     EventId chosenEvent() const { return m_event; }
 
-    /// To a moment of the past; to the end or behind it, it is live.
+    /// Moves to `moment`. At or after the end of an unfinished run, switches to the live view.
     void goTo(Time moment, EventId event = 0);
     void goLive();
 
 Q_SIGNALS:
     void moved();
-    void runChanged(); ///< there is more to show, or less
+    void runChanged(); ///< Emitted when the viewable range changes.
 
 private:
     Time m_start = zeroTime, m_begin = zeroTime, m_end = zeroTime;
+    /// The past moment being shown; std::nullopt in the live view.
     std::optional<Time> m_moment;
     EventId m_event = 0;
     bool m_isOver = false;

@@ -12,13 +12,14 @@ namespace halab::app {
 
 namespace {
 
-/// Of the time that a message is under way. A notification and the log entry that follows it are two.
+/// Longest wait of an event, in message travel times. Two covers a notification and the log entry that follows it.
 constexpr int messagesInARow = 2;
 constexpr std::chrono::milliseconds leeway{300};
-/// What still comes after a pause has begun was under way before.
+/// Events that arrive this soon after a pause began were already in progress, and are not user actions.
 constexpr std::chrono::milliseconds pauseSettles{500};
 
-/// Servers scrape each other, too. While that works the picture has no line for it, unless it shows samples.
+/// Returns true for a successful scrape of one server by another. The topology view has no line for those, unless the
+/// step shows samples, in which case this returns false.
 bool isScrapeOfServer(const Event& event, const lab::Snapshot& snapshot)
 {
     const auto& steps = snapshot.guide.steps;
@@ -26,7 +27,7 @@ bool isScrapeOfServer(const Event& event, const lab::Snapshot& snapshot)
     if (event.kind != kind::scrapeOk || (step < steps.size() && steps[step].picture.samples))
         return false;
     const auto target = std::ranges::find(snapshot.nodes, event.fieldText("to"), &lab::NodeView::name);
-    // An app is a target, or is played by a receiver.
+    // An application is represented by a target or a receiver.
     return target != snapshot.nodes.end() && target->kind != lab::NodeKind::Target &&
         target->kind != lab::NodeKind::Receiver;
 }
@@ -51,7 +52,6 @@ void Presentation::setSpeed(double speed)
     m_messages.setSpeed(speed);
 }
 
-/// Finds out which messages brought something new, and what came of them.
 void Presentation::noteCauses(const std::vector<Event>& events)
 {
     for (const auto& event : events) {
@@ -105,7 +105,7 @@ void Presentation::addAnswer(Answer answer, Clock::time_point now)
         m_ready.push_back({.place = ++m_place, .since = now, .batch = {}, .answer = std::move(answer)});
         return;
     }
-    // The newest is enough, beside the one that waits longest: else none would ever come, where time runs fast.
+    // Keep only the newest and the oldest response. Without the oldest, none would ever be delivered at high speed.
     bool isFirst = true;
     const auto isOvertaken = [&](const Item& item) {
         return !item.batch && item.answer.question == answer.question && !std::exchange(isFirst, false);
@@ -125,7 +125,7 @@ void Presentation::add(Item item, Clock::time_point now)
     if (m_queue.empty() && !mustWait(item, now))
         return pass(item, now);
     if (!isWaiting(item.event().node))
-        launch(item, now); // its sender is shown as it is now, so it leaves now
+        launch(item, now); // the sender is shown in its current state, so the message leaves now
     count(item, 1);
     m_queue.push_back(std::move(item));
 }
@@ -208,7 +208,6 @@ void Presentation::passWhatMay(Clock::time_point now)
         m_messages.hold(0);
 }
 
-/// Messages that have landed are of no more interest, nor what they brought.
 void Presentation::forget()
 {
     const auto isEvent = [](const Item& item) { return item.batch != nullptr; };
@@ -253,7 +252,7 @@ lab::EventBatch Presentation::takeEvents()
     if (std::size_t(std::count_if(m_ready.begin(), m_ready.end(), isOfFirst)) == first->batch->size() &&
         std::count_if(m_ready.begin(), m_ready.end(), isEvent) ==
             std::count_if(m_ready.begin(), m_ready.end(), isOfFirst))
-        return first->batch; // as it came
+        return first->batch; // exactly one complete batch, so no copy is needed
     std::vector<Event> events;
     for (const auto& item : m_ready) {
         if (item.batch)
@@ -262,7 +261,6 @@ lab::EventBatch Presentation::takeEvents()
     return std::make_shared<const std::vector<Event>>(std::move(events));
 }
 
-/// The newest snapshot that knows nothing of what came at `place` or later.
 lab::SnapshotPtr Presentation::before(Place place) const
 {
     const auto later =
@@ -270,8 +268,8 @@ lab::SnapshotPtr Presentation::before(Place place) const
     return later == m_snapshots.begin() ? later->second : std::prev(later)->second;
 }
 
-/// The same for the guide, which knows at least the step that the views have heard of. One snapshot may tell of that
-/// step and of what is still in the air, and in a pause there comes no other.
+/// A single snapshot may contain both that step and the effects of in-flight messages. It must be used anyway, because
+/// no other snapshot follows during a pause.
 lab::SnapshotPtr Presentation::guideBefore(Place place) const
 {
     const auto knowing =
@@ -282,7 +280,7 @@ lab::SnapshotPtr Presentation::guideBefore(Place place) const
 lab::SnapshotPtr Presentation::compose()
 {
     auto newest = m_snapshots.back().second;
-    std::map<std::string, Place> waiting; // node → its first event that waits
+    std::map<std::string, Place> waiting; // first queued event of each node
     Place first = 0;
     for (const auto& item : m_queue) {
         if (!item.batch || isChatter(item.event()))
@@ -348,7 +346,8 @@ bool Presentation::isSomebodysDoing(const Event& event, Clock::time_point now) c
         return false;
     if (event.kind != kind::uiOpened)
         return true;
-    const auto what = event.fieldText("what"); // "alertmanager-1/silences": who looks wants to see
+    // e.g. "alertmanager-1/silences"; opening a page asks for its current state
+    const auto what = event.fieldText("what");
     return isWaiting(what.substr(0, what.find('/')));
 }
 

@@ -1,14 +1,15 @@
 #pragma once
 
-// What the window shows of a lab, and when. Between nodes a message takes less than a millisecond; the picture draws it
-// for most of a second. What a message brings is therefore shown when it has landed in the picture, and not before.
+// Keeps the views in step with the message animations. A message between nodes takes less than a millisecond, but the
+// topology view animates it for most of a second. Its effects are therefore shown only when the animation has ended.
 //
-// Events wait in the order of the trace: the first one that a message under way has caused holds back itself and all
-// that follow. A node with waiting events is shown as it was before them, and so is the guide; every other node is
-// shown as it is now. All views get the same, so none knows more than another. The lab itself runs on meanwhile; who
-// waits too long (at high speeds, or after a chain of messages) is shown without more ado, so nothing piles up.
+// Events are queued in trace order. The first event caused by an in-flight message blocks itself and all later events.
+// A node with queued events is shown in its state before them, and so is the guide. All other nodes show their current
+// state. Every view gets the same data, so the views stay consistent. The lab keeps running meanwhile. An event that
+// has waited too long (at high speed, or after a chain of messages) is released anyway, so the queue cannot build up.
 //
-// A plain value that is told the time; LabController owns it and gives the views what take() returns.
+// The class has no timer: callers pass in the time. LabController owns it and forwards the result of take() to the
+// views.
 
 #include "exercise/snapshot.h"
 #include "gui/session/message_animator.h"
@@ -25,22 +26,25 @@
 
 namespace halab::app {
 
+/// Delays events, snapshots and API responses until the animated messages that caused them have arrived.
 class Presentation {
 public:
     using Clock = MessageAnimator::Clock;
 
-    /// What a node has answered to the window. It must not tell what the picture does not show yet.
+    /// A node's API response, which is held back so that it reveals nothing that the topology view does not show yet.
     struct Answer {
         std::uint64_t number = 0;
         std::string node;
-        std::string question; ///< a newer answer to the same question takes its place; empty: each counts
+        /// A newer response replaces a queued one with the same key. If empty, the response is never replaced.
+        std::string question;
+        /// Passes the response to its requester.
         std::function<void()> deliver;
     };
 
-    /// What the views may know from now on.
+    /// The updates that are ready for the views.
     struct News {
-        lab::EventBatch events; ///< null: none
-        lab::SnapshotPtr snapshot; ///< null: as before
+        lab::EventBatch events; ///< nullptr if there are no new events.
+        lab::SnapshotPtr snapshot; ///< nullptr if unchanged.
         std::vector<std::function<void()>> answers;
     };
 
@@ -49,35 +53,39 @@ public:
     void addSnapshot(const lab::SnapshotPtr& snapshot);
     void addAnswer(Answer answer, Clock::time_point now);
     void dropAnswer(std::uint64_t number);
+    /// Advances the animations to `now` and returns the updates released since the last call.
     News take(Clock::time_point now);
 
     void setSpeed(double speed);
-    /// Holds messages in the air, as soon as they have come `atLeast` this far. What they bring waits as well, until
-    /// goOn(), landAll(), or until somebody does something: in a pause nothing happens by itself.
+    /// Freezes in-flight messages once they reach `minProgress` (0 to 1). Their effects stay queued until resume(),
+    /// landAll() or a user action, because nothing should happen on its own during a pause.
     void pause(Clock::time_point now, qreal atLeast = 0);
     void goOn(Clock::time_point now);
     bool isPaused() const { return m_isPaused; }
-    /// Time has jumped: what was sent before this event and before this moment of the lab has long arrived.
+    /// Treats messages sent before both `event` and lab time `at` as having arrived. Used after a jump in time.
     void landBefore(EventId event, Time at);
-    /// Lets what is in the air land, though the pause goes on.
+    /// Lets the in-flight messages arrive without ending the pause.
     void landAll();
-    /// A message that brings something is on its way.
+    /// Returns true if updates are waiting for an in-flight message.
     bool isBehind() const { return !m_queue.empty(); }
 
-    /// Shows the last message of weight once more, slowly; false where there was none.
+    /// Replays the last significant message in slow motion. Returns false if there is none.
     bool showAgain(Clock::time_point now);
     bool hasMessage() const { return !m_lastMessages.empty(); }
 
     const MessageAnimator& messages() const { return m_messages; }
 
 private:
-    using Place = std::uint64_t; ///< in the order in which things came
+    using Place = std::uint64_t; ///< Position of an event or response in order of arrival.
 
+    /// A queued event or API response.
     struct Item {
         Place place = 0;
         Clock::time_point since;
-        lab::EventBatch batch; ///< null: it is an answer
+        lab::EventBatch batch; ///< The batch that holds the event; nullptr if the item is a response.
+        /// Index of the event in `batch`.
         std::size_t index = 0;
+        /// Whether startAnimation() has handled this item.
         bool isLaunched = false;
         Answer answer;
 
@@ -85,40 +93,56 @@ private:
     };
     struct Sent {
         std::string from;
-        Time at = zeroTime; ///< of the lab
-        bool isPull = false; ///< it brings its news to who sent it, as a scrape does
+        Time at = zeroTime; ///< Lab time at which it was sent.
+        bool isPull = false; ///< The message affects its sender, as a scrape does.
+        /// The message caused at least one non-routine event.
         bool isNews = false;
     };
 
+    /// Records which message caused each event, and which messages had an effect.
     void noteCauses(const std::vector<Event>& events);
+    /// Releases an event immediately if nothing blocks it, and otherwise queues it.
     void add(Item item, Clock::time_point now);
+    /// Returns true if the message that caused `item` is still in flight and the item has not timed out.
     bool mustWait(const Item& item, Clock::time_point now) const;
+    /// Returns true if the last landBefore() call covers `message`.
     bool hasLanded(EventId message) const;
     void launch(Item& item, Clock::time_point now);
     void rememberMessage(const Event& event);
+    /// Moves `item` to m_ready and starts its animation, if it has one.
     void pass(Item& item, Clock::time_point now);
     void passWhatMay(Clock::time_point now);
     bool isWaiting(const std::string& node) const { return m_waiting.contains(node); }
     bool isSomebodysDoing(const Event& event, Clock::time_point now) const;
     void count(const Item& item, int by);
+    /// Removes the records of messages that have arrived, and of the events that they caused.
     void forget();
+    /// Returns the events in m_ready as one batch, or nullptr if there are none.
     lab::EventBatch takeEvents();
+    /// Returns the newest snapshot, with the guide and the nodes that have queued events rolled back to their earlier
+    /// state.
     lab::SnapshotPtr compose();
+    /// Returns the newest snapshot taken before item `sequence`, or the oldest snapshot if there is none.
     lab::SnapshotPtr before(Place place) const;
+    /// Works like snapshotBefore(), but does not go back beyond the step that the views already know about.
     lab::SnapshotPtr guideBefore(Place place) const;
 
     MessageAnimator m_messages;
     std::deque<Item> m_queue;
-    std::vector<Item> m_ready; ///< passed, and not taken yet
-    std::map<std::string, int> m_waiting; ///< node → its events in the queue that tell something
+    std::vector<Item> m_ready; ///< Released items that take() has not returned yet.
+    std::map<std::string, int> m_waiting; ///< Number of queued non-routine events by node name.
+    /// Snapshots, each with the sequence number of the last item that preceded it.
     std::deque<std::pair<Place, lab::SnapshotPtr>> m_snapshots;
-    std::unordered_map<EventId, Sent> m_sent; ///< messages
-    std::unordered_map<EventId, EventId> m_broughtBy; ///< event → the message without which it would not be
-    std::vector<Event> m_lastMessages; ///< of one cause
+    std::unordered_map<EventId, Sent> m_sent; ///< Keyed by the ID of the send event.
+    /// Maps an event to the message that caused it, directly or indirectly.
+    std::unordered_map<EventId, EventId> m_broughtBy;
+    std::vector<Event> m_lastMessages; ///< The send events for replayLastMessage(). All have the same cause.
     Place m_place = 0;
-    Place m_stepSince = 0; ///< when the views heard of the step that is under way, or of the end
+    Place m_stepSince = 0; ///< Sequence number of the last released event that started a step or finished the lab.
     double m_speed = 1;
+    /// The event passed to the last landBefore() call.
     EventId m_landedBefore = 0;
+    /// The lab time passed to the last landBefore() call.
     Time m_landedUntil = zeroTime;
     Clock::time_point m_pausedAt;
     bool m_isPaused = false, m_isLanding = false, m_isStale = false;

@@ -1,13 +1,15 @@
 #pragma once
 
+// Provides the explanation shown on controls that are disabled for a watched live cluster.
+
 #include "exercise/snapshot.h"
 
 #include <QString>
 
 namespace halab::app {
 
-/// Why nothing can be changed in what a snapshot shows: these are running servers, which HA Lab only watches. Empty: it
-/// is a lab's, whose past is read-only for other reasons.
+/// Returns the user-visible reason why nothing can be changed if `snapshot` shows live servers, which HA Lab only
+/// watches. Returns an empty string for a lab, although a lab's past is read-only too.
 QString whyReadOnly(const lab::Snapshot& snapshot);
 
 } // namespace halab::app

@@ -20,7 +20,8 @@ struct MarkLook {
     const char* meaning = "";
 };
 
-/// Waits and what an Alertmanager sends have none: a mark says what came of them.
+/// Returns the mark style for each kind of story block. Waits and an Alertmanager's sends have no mark, only their
+/// outcomes do.
 const std::map<lab::StoryBlock::Kind, MarkLook>& markLooks()
 {
     using enum lab::StoryBlock::Kind;

@@ -1,6 +1,6 @@
 #pragma once
 
-// What mattered in a run: the marks on the time line, and where its keys go.
+// The significant events of a run. The timeline draws them as marks, and its keyboard navigation jumps between them.
 
 #include "gui/kit/theme/shapes.h"
 #include "host/trace.h"
@@ -12,27 +12,29 @@
 
 namespace halab::app {
 
+/// The timeline's mark for one event.
 struct RunMark {
-    /// Where several lie on top of each other, the last of these stands for them.
+    /// The category of the event, in ascending priority. Of overlapping marks, the one with the highest priority is
+    /// drawn.
     enum class Kind { Decision, Silence, Alert, Fault, Notification, Step };
-    using Picture = std::variant<std::monostate, Glyph, Symbol>; ///< a step has none
+    using Picture = std::variant<std::monostate, Glyph, Symbol>; ///< std::monostate for a step, which has no icon.
 
     Kind kind = Kind::Step;
     EventId event = 0;
     Time at = zeroTime;
     Picture picture;
-    QString meaning; ///< of a symbol: the name of its colour, for Theme::meaning
-    QString text; ///< one line; of a step its id
-    /// Where the event has a text of its own, what it says in no language: runs are compared by it, and the text of a
-    /// recording may be older than today's words.
+    QString meaning; ///< Name of the semantic Theme colour in which a Symbol icon is drawn.
+    QString text; ///< One-line description, or the step's ID for Kind::Step.
+    /// Language-independent key for comparing runs, set only if the event carries its own text. That text cannot be
+    /// compared, because a recording may use older wording.
     QString identity{};
-    bool isResolved = false; ///< of a notification: it says that all is well again
+    bool isResolved = false; ///< True for a resolved notification.
 };
 
-/// The mark of an event; most events have none.
+/// Returns the mark for `event`, or std::nullopt if it has none, as most events do.
 std::optional<RunMark> runMarkOf(const Event& event);
 
-/// Centred on `at`, `size` wide.
+/// Draws the mark's icon, `size` wide and centred on `at`.
 void drawRunMark(QPainter& painter, const QPointF& at, qreal size, const RunMark& mark);
 
 } // namespace halab::app

@@ -11,13 +11,14 @@ namespace halab::app {
 
 namespace {
 
-/// Of a node: more do not happen in the time in which a change is seen.
+/// Number of event times stored per node or link. No more events than this occur within the detection delay.
 constexpr std::size_t toldMax = 64;
 
-/// Links are told of by the events of the lab's own host.
+/// Returns the key of a link in m_eventTimes. Link events come from the lab's own host, so their node cannot be the
+/// key.
 std::string linkName(const std::string& from, const std::string& to) { return from + '\n' + to; }
 
-/// Of the run so far, when there is no more room.
+/// At the memory limit, the oldest 1/evictionDivisor of the recorded period is evicted.
 constexpr int sharesForgotten = 16;
 
 std::size_t heapOf(const std::string& text) { return text.capacity() > 15 ? text.capacity() + 1 : 0; }
@@ -42,15 +43,15 @@ template <class Entry> std::size_t bytesOf(const Entry& entry)
     return sizeof(Entry) + (entry.second ? heapOf(*entry.second) : 0);
 }
 
-/// The value that held at `moment`; nullptr where there was none.
+/// Returns the value in effect at `moment`, or nullptr if there was none.
 template <class Track> auto valueAt(const Track& track, Time moment) -> decltype(&*track.front().second)
 {
     const auto after = std::ranges::upper_bound(track, moment, {}, [](const auto& entry) { return entry.first; });
     return after == track.begin() || !std::prev(after)->second ? nullptr : &*std::prev(after)->second;
 }
 
-/// The track of `key`, made where it is new.
-/// Snapshots keep their order, so it is looked for at `next` first.
+/// Returns the track of `key`, creating it if needed. Snapshots have a stable order, so the index `next` is tried
+/// first. Advances `next` past the result.
 template <class Tracks, class Key> auto& trackOf(Tracks& tracks, const Key& key, std::size_t& next)
 {
     const auto isIt = [&](const auto& named) { return named.first == key; };
@@ -82,7 +83,7 @@ template <class Value> void ViewHistory::forgetBefore(Track<Value>& track, Time 
 void ViewHistory::note(const std::vector<Event>& events)
 {
     for (const auto& event : events) {
-        if (isChatter(event) || event.kind == kind::alertMerged) // it had the alert already
+        if (isChatter(event) || event.kind == kind::alertMerged) // the node already had the alert
             continue;
         const bool isOfPlace = event.kind == kind::fault && event.field("place");
         auto& told = m_told[isOfPlace             ? std::string()
@@ -128,7 +129,7 @@ void ViewHistory::add(const lab::Snapshot& snapshot)
             append(track, dateOf(name, track, snapshot.now, lag), std::optional<lab::NodeView>());
     for (const auto& link : snapshot.links) {
         auto kept = link;
-        kept.perSecond = std::round(kept.perSecond * 2) / 2; // finer than that nobody sees it
+        kept.perSecond = std::round(kept.perSecond * 2) / 2; // smaller differences are not visible
         auto& track = trackOf(m_links, LinkKey{link.from, link.to, link.layer}, nextLink);
         append(track, dateOf(linkName(link.from, link.to), track, snapshot.now, lag), std::optional(std::move(kept)));
     }

@@ -1,9 +1,9 @@
 #pragma once
 
-// The run so far, so that any moment of it can be shown again: how nodes and links were and what
-// the nodes' APIs had answered. Each is kept only where it changed. Bounded: the oldest goes first.
+// Records the run so that any past moment can be shown again: the states of nodes and links, and the nodes' API
+// responses. Only changes are stored. Memory is limited, and the oldest data is evicted first.
 //
-// The events of the same time are in EventModel.
+// EventModel holds the events of the same period.
 
 #include "exercise/snapshot.h"
 
@@ -19,54 +19,59 @@
 
 namespace halab::app {
 
+/// Stores the changes between successive snapshots and reconstructs the snapshot of any past moment.
 class ViewHistory {
 public:
     static constexpr std::size_t bytesMax = 25 * 1024 * 1024;
-    /// A change is seen so long after it happened: a node has to be asked. It is dated back to the event of its node in
-    /// that time, or an event's moment would be shown without what it brought; where there is none, by the whole of it.
-    /// Of real time.
+    /// Real time between a change and its detection by polling the node. A change is backdated to its node's event
+    /// within this period, so that the moment of an event shows its effect. If there is no such event, it is backdated
+    /// by the full period.
     static constexpr std::chrono::milliseconds noticedAfter{150};
 
-    /// What happened, before the snapshots that show what came of it.
+    /// Records the times of `events` for backdating. Call it before adding the snapshots that show their effects.
     void note(const std::vector<Event>& events);
     void add(const lab::Snapshot& snapshot);
     void clear() { *this = {}; }
 
-    /// The earliest and the latest moment that can be shown; zeroTime while there is none.
+    /// Return the earliest and the latest moment that can be shown, or zeroTime if the history is empty.
     Time begin() const { return m_begin; }
     Time end() const { return m_end; }
-    /// Nodes, links, machines and the clock of a moment; the guide is not of the past and stays empty.
+    /// Returns the nodes, links, machines and clock at `moment`. The guide is not recorded and stays empty.
     lab::SnapshotPtr at(Time moment) const;
-    /// What a node had last answered to GET `path` by then.
+    /// Returns the node's latest response to GET `path` at `moment`, or std::nullopt if there is none.
     std::optional<QByteArray> answer(const std::string& node, const std::string& path, Time moment) const;
 
-    /// What it takes in memory, about.
+    /// Returns the approximate memory usage.
     std::size_t bytes() const { return m_bytes; }
 
 private:
-    /// The values of one thing in order of time; an empty one: it was not there.
+    /// The successive values of one object, sorted by time. std::nullopt means that the object did not exist.
     template <class Value> using Track = std::deque<std::pair<Time, std::optional<Value>>>;
+    /// Source node, destination node and layer.
     using LinkKey = std::tuple<std::string, std::string, lab::LinkLayer>;
     struct Answers {
         std::shared_ptr<const std::string> last;
-        Track<QByteArray> track; ///< compressed
+        Track<QByteArray> track; ///< Response bodies, compressed with qCompress().
     };
 
+    /// Appends `value` to `track` unless it equals the last value.
     template <class Value> void append(Track<Value>& track, Time at, std::optional<Value> value);
     template <class Value> void forgetBefore(Track<Value>& track, Time moment);
     void addAnswers(const lab::Snapshot& snapshot, Duration lag);
-    /// When the newest change of a node or a link came about.
+    /// Estimates when the latest change of the node or link `name` happened. See detectionDelay.
     template <class Value>
     Time dateOf(const std::string& whose, const Track<Value>& track, Time seen, Duration lag) const;
     void makeRoom();
 
-    lab::Snapshot m_frame; ///< what all moments have in common
-    std::deque<std::pair<std::string, Track<lab::NodeView>>> m_nodes; ///< in the lab's order
+    lab::Snapshot m_frame; ///< The fields that are constant throughout the run.
+    std::deque<std::pair<std::string, Track<lab::NodeView>>> m_nodes; ///< Node states by name, in the lab's node order.
     std::deque<std::pair<LinkKey, Track<lab::LinkView>>> m_links;
+    /// History of the machines and zones.
     Track<lab::SiteView> m_site;
-    std::map<std::pair<std::string, std::string>, Answers> m_answers; ///< by node and path
+    std::map<std::pair<std::string, std::string>, Answers> m_answers; ///< Keyed by node name and path.
     Time m_begin = zeroTime, m_end = zeroTime;
-    std::map<std::string, std::deque<Time>, std::less<>> m_told; ///< by node or link: the last events that changed it
+    /// Times of the recent events that changed each node or link.
+    std::map<std::string, std::deque<Time>, std::less<>> m_told;
     std::size_t m_bytes = 0;
 };
 

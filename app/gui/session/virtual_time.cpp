@@ -7,13 +7,15 @@ namespace halab::app {
 namespace {
 
 constexpr int everyMs = 10;
-constexpr qint64 gapMaxMs = 100; ///< a machine that was busy for longer slows the lab down
-constexpr qint64 workMs = 12; ///< at a time, so that requests get their turn
-constexpr auto stretch = std::chrono::milliseconds{100}; ///< of the lab's time, between two looks at the clock
+/// Real time beyond this between two ticks is not caught up, so a busy machine slows the lab down.
+constexpr qint64 gapMaxMs = 100;
+constexpr qint64 workMs = 12; ///< Real time spent per tick, limited so that requests are served in between.
+constexpr auto stretch = std::chrono::milliseconds{100}; ///< Lab time simulated between two checks of the real clock.
 constexpr auto waitsMax = std::chrono::minutes{30};
 constexpr auto answerMax = std::chrono::milliseconds{20};
 
-/// World::runUntil(), which may end early: timers of a nanosecond would keep the thread for ever.
+/// Calls World::runUntil(), but returns after 500 ms of real time. Otherwise nanosecond timers would block the thread
+/// indefinitely.
 void runAWhile(World& world, Duration limit, const std::function<bool()>& isDone = {})
 {
     constexpr qint64 atOnceMaxMs = 500;
@@ -79,7 +81,7 @@ void VirtualTime::hurry()
     while (work.elapsed() < workMs && world.speed() > 0)
         runAWhile(world, stretch);
     if (world.speed() <= 0)
-        m_isWaiting = false; // there it is
+        m_isWaiting = false; // the awaited event has occurred
     else if (m_isWaiting && world.now() - m_waitsSince > waitsMax) {
         m_isWaiting = false;
         m_session->run(0, lab::RunUntil::Nothing);

@@ -1,7 +1,7 @@
 #pragma once
 
-// Lets the time of a simulated lab pass on the engine thread: as fast as was asked for, or, where something is waited
-// for, as fast as this machine can. Neither changes what happens in it.
+// Advances the time of a simulated lab on the engine thread: at the requested speed, or as fast as possible while
+// running up to an event. The speed does not affect what happens in the lab.
 
 #include "lab/session.h"
 
@@ -13,25 +13,27 @@
 
 namespace halab::app {
 
+/// Drives the clock of a simulated session from a real-time timer.
 class VirtualTime : public QObject {
     Q_OBJECT
 
 public:
     explicit VirtualTime(QObject* parent = nullptr);
 
-    /// For worlds on real time it does nothing. `session` has to live until end().
+    /// Starts driving the clock of `session`, which must stay alive until end(). Does nothing for real-time worlds.
     void begin(lab::Session& session);
     void end();
 
-    /// After Session::run(): whether it waits for something.
+    /// Fast-forwards until the session pauses, if `until` names a condition. Call it after Session::run() with the same
+    /// value.
     void setUntil(lab::RunUntil until);
-    /// The steps of somebody who comes back are played again: nobody wants to watch.
+    /// Runs at maximum speed while `on`. Used when the finished steps of a resumed lab are replayed.
     void setHurrying(bool on);
-    /// In a pause nothing would be answered: lets the little time pass that an answer takes.
+    /// If the lab is paused, advances its time just enough for a pending request to get its response.
     void letAnswer(const std::function<bool()>& isAnswered);
 
 Q_SIGNALS:
-    /// What was waited for has not come for a long time of the lab, which stands still now.
+    /// Emitted if the awaited event has not occurred within 30 minutes of lab time. The lab is then paused.
     void waitedInVain();
 
 private:
