@@ -13,7 +13,7 @@ namespace halab::app {
 class ExerciseRow;
 class WrapLabel;
 
-/// A chapter of the course with its exercises.
+/// A card on the start page that shows one chapter and its exercises.
 class ChapterCard : public QFrame {
     Q_OBJECT
 
@@ -21,9 +21,10 @@ public:
     explicit ChapterCard(const ChapterInfo& chapter, QWidget* parent = nullptr);
 
     const QList<ExerciseRow*>& rows() const { return m_rows; }
-    /// `progress` has one entry a row; `next` is the place of the one to do now, if it is among them.
+    /// `progress` has one entry per row. `nextIndex` is the row of the recommended exercise, or out of range if that is
+    /// in another chapter.
     void setProgress(const QList<LabProgress>& progress, int next);
-    /// Hides the other rows, and itself if none is left. Returns how many are.
+    /// Shows only the matching rows, and hides the card if none match. Returns the number of visible rows.
     int showOnly(const std::function<bool(const LabInfo&)>& wanted);
 
 private:
@@ -33,7 +34,7 @@ private:
     QList<ExerciseRow*> m_rows;
     WrapLabel* m_title;
     QLabel* m_state;
-    int m_done = 0, m_exercises = 0; ///< its challenge is an extra, and counts in neither
+    int m_done = 0, m_exercises = 0; ///< both exclude the optional challenge
 };
 
 } // namespace halab::app

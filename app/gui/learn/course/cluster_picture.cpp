@@ -19,7 +19,7 @@ struct Column {
     bool isGossiping = false;
 };
 
-/// In the middle of the box, as in the picture of the running cluster.
+/// Centres the columns in `box`, in the same order as the topology view.
 std::vector<Column> smallColumns(const LabInfo& lab, const QRectF& box)
 {
     const auto& colors = Theme::instance().colors();
@@ -60,7 +60,7 @@ void ClusterPicture::paintEvent(QPaintEvent*)
     const auto& colors = Theme::instance().colors();
     QPainter painter(this);
     painter.setRenderHint(QPainter::Antialiasing);
-    QPainterPath ground; // the card's corners on the left
+    QPainterPath ground; // rounded only on the left, to match the card
     ground.addRoundedRect(rect(), cardRadius, cardRadius);
     ground.addRect(QRectF(rect()).adjusted(cardRadius, 0, 0, 0));
     ground.setFillRule(Qt::WindingFill);

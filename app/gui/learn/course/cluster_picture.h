@@ -6,7 +6,7 @@
 
 namespace halab::app {
 
-/// A lab's cluster in small: a column of Prometheus, one of Alertmanagers, one of receivers.
+/// A small diagram of a lab's cluster, with one column each for Prometheus servers, Alertmanagers and receivers.
 class ClusterPicture : public QWidget {
     Q_OBJECT
 

@@ -26,7 +26,7 @@ void CourseList::setChapters(const QList<ChapterInfo>& chapters)
 {
     const auto focused = m_current != nullptr && m_current->hasFocus() ? m_current->lab().id : QString();
     m_current = nullptr;
-    for (auto* card : std::exchange(m_cards, {})) { // later: a click on one of its rows may have led here
+    for (auto* card : std::exchange(m_cards, {})) { // deferred delete: we may be inside a row's click handler
         card->hide();
         card->setParent(nullptr);
         card->deleteLater();
@@ -81,7 +81,7 @@ void CourseList::setColumns(int columns)
 
 void CourseList::arrange()
 {
-    while (auto* item = m_grid->takeAt(0)) // of a widget, the place alone
+    while (auto* item = m_grid->takeAt(0)) // deletes only the layout items, not the widgets
         delete item;
     int place = 0;
     for (auto* card : m_cards)
@@ -89,7 +89,7 @@ void CourseList::arrange()
             m_grid->addWidget(card, place / m_columns, place % m_columns);
             ++place;
         }
-    for (; place < m_columns; ++place) // few chapters are as wide as many
+    for (; place < m_columns; ++place) // pad the row so that cards keep their width
         m_grid->addItem(new QSpacerItem(1, 1, QSizePolicy::Expanding), 0, place);
     for (int column = 0; column < std::max(m_columns, m_grid->columnCount()); ++column)
         m_grid->setColumnStretch(column, column < m_columns ? 1 : 0);
@@ -120,7 +120,8 @@ void CourseList::setCurrent(ExerciseRow* row)
         row->setFocusPolicy(Qt::StrongFocus);
 }
 
-/// At the same height in the chapter before or after the current one.
+/// Returns the row at the current row's position in the previous (-1) or next (+1) chapter, or nullptr if there is no
+/// such chapter.
 ExerciseRow* CourseList::inOtherChapter(int by) const
 {
     QList<QList<ExerciseRow*>> chapters;

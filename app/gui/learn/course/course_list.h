@@ -13,8 +13,8 @@ namespace halab::app {
 class ChapterCard;
 class ExerciseRow;
 
-/// The chapters side by side. For the keyboard it is one list: Tab leads to the exercise that was chosen last, arrows,
-/// Home and End to the others.
+/// A grid of chapter cards that acts as one list for the keyboard. Tab goes to the current exercise, and the arrow,
+/// Home and End keys move between exercises.
 class CourseList : public QWidget {
     Q_OBJECT
 
@@ -22,19 +22,19 @@ public:
     explicit CourseList(QWidget* parent = nullptr);
 
     void setChapters(const QList<ChapterInfo>& chapters);
-    /// One entry an exercise; `next` is the place of the one to do now, from 0.
+    /// `progress` has one entry per exercise. `nextIndex` is the zero-based index of the recommended one.
     void setProgress(const QList<LabProgress>& progress, int next);
-    /// Returns how many exercises are left.
+    /// Shows only the matching exercises and returns their number.
     int showOnly(const std::function<bool(const LabInfo&)>& wanted);
     void setColumns(int columns);
-    /// Puts the keyboard on the first exercise that is shown.
+    /// Focuses the first visible exercise.
     void focusFirst() const;
-    /// Those that are not hidden, in teaching order.
+    /// Returns the rows that pass the filter, in teaching order.
     QList<ExerciseRow*> rows() const;
 
 Q_SIGNALS:
     void chosen(const QString& labId);
-    /// The keyboard is at this row: it should be in sight.
+    /// Emitted when a row gains the focus, so that the owner can scroll it into view.
     void reached(QWidget* row);
 
 protected:
@@ -47,7 +47,7 @@ private:
 
     QList<ChapterCard*> m_cards;
     QGridLayout* m_grid;
-    ExerciseRow* m_current = nullptr; ///< the one that Tab leads to
+    ExerciseRow* m_current = nullptr; ///< the only row that is a tab stop
     int m_columns = 1;
 };
 

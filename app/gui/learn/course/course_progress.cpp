@@ -20,7 +20,7 @@ constexpr int version = 1;
 constexpr char mark[] = "halab_progress";
 constexpr qsizetype idMax = 200, stepMax = 200;
 
-/// It becomes a part of a key in the settings.
+/// Returns true if `id` is safe to use as part of a settings key.
 bool isId(const QString& id)
 {
     return !id.isEmpty() && id.size() <= idMax &&
@@ -43,7 +43,7 @@ std::optional<CourseProgress::Lab> labFrom(const QJsonValue& value)
     return out;
 }
 
-/// As LabProgress::save() sees it: points of a run that was given up count only until one is finished.
+/// Returns a sort key that matches LabProgress::save(): a finished result beats any score of an abandoned run.
 std::pair<bool, int> rankOf(const LabProgress& result) { return {result.finished, result.score}; }
 
 std::pair<std::size_t, int> rankOf(const std::optional<lab::SavedRun>& run)
@@ -107,14 +107,14 @@ std::optional<CourseProgress::Lab> improved(const CourseProgress::Lab& here, con
 {
     using course_progress::rankOf;
     const bool isBetter = rankOf(other.result) > rankOf(here.result);
-    const bool isOver = here.result.finished && !other.result.finished; // its run is from before the end
+    const bool isOver = here.result.finished && !other.result.finished; // it predates finishing the lab
     const bool isFurther = rankOf(other.run) > rankOf(here.run) && !isOver;
     if (!isBetter && !isFurther)
         return std::nullopt;
     CourseProgress::Lab out{.result = isBetter ? other.result : here.result, .run = isFurther ? other.run : here.run};
     if (out.run)
         out.result.step = (isFurther ? other : here).result.step;
-    out.result.finishedAt = std::max(here.result.finishedAt, other.result.finishedAt); // an invalid one is the earliest
+    out.result.finishedAt = std::max(here.result.finishedAt, other.result.finishedAt); // an invalid time sorts first
     return out;
 }
 

@@ -1,6 +1,6 @@
 #pragma once
 
-// How far a student has come with all labs, as one value: to take it to another browser or desktop.
+// Exports, imports and merges a student's progress in all labs, to move it to another browser or desktop.
 
 #include "base/result.h"
 #include "gui/learn/course/lab_info.h"
@@ -14,28 +14,31 @@
 namespace halab::app {
 
 struct CourseProgress {
+    /// Limits for imported files.
     static constexpr std::size_t labsMax = 500, bytesMax = 1024UL * 1024;
 
     struct Lab {
-        LabProgress result; ///< `isKept` says nothing here
-        std::optional<lab::SavedRun> run = {}; ///< to go on with
+        LabProgress result; ///< its `hasSavedRun` is ignored here
+        std::optional<lab::SavedRun> run = {}; ///< the run to resume, if any
     };
-    std::map<QString, Lab> labs; ///< by their ids; those that were begun
+    std::map<QString, Lab> labs; ///< the started labs, by id
 };
 
-/// {"halab_progress":1,"labs":{"ID":{"score":57,"finished":false,"step":"…","finished_at":"…","run":{…}}}}
+/// Serializes the progress as:
+///   {"halab_progress":1,"labs":{"ID":{"score":57,"finished":false,"step":"…","finished_at":"…","run":{…}}}}
 std::string toJson(const CourseProgress& progress);
-/// Of a text from outside. The error is a sentence.
+/// Parses and validates untrusted JSON. The error message is a complete sentence for the user.
 Result<CourseProgress> progressFrom(std::string_view text);
-/// By the beginning of a file.
+/// Returns true if `text`, the beginning of a file, contains the marker key of a progress file.
 bool looksLikeProgress(std::string_view text);
 
-/// `here`, with what `other` has more: the better result, and the run that is further. Nothing if it has no more.
+/// Returns the better result and the more advanced run of the two entries, or std::nullopt if `imported` improves on
+/// neither.
 std::optional<CourseProgress::Lab> improved(const CourseProgress::Lab& here, const CourseProgress::Lab& other);
 
-/// What the settings have.
+/// Loads the progress of all started labs from the settings.
 CourseProgress keptProgress();
-/// Improves the settings by it, and returns the ids of the labs that have changed.
+/// Merges `imported` into the settings and returns the ids of the labs that changed.
 QStringList bringProgress(const CourseProgress& brought);
 
 } // namespace halab::app

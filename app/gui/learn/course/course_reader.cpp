@@ -27,7 +27,7 @@ public:
     }
 
 private:
-    ExerciseRow* m_row; ///< which has this reader
+    ExerciseRow* m_row; ///< outlives this interface
 };
 
 QAccessibleInterface* readerOf(const QString&, QObject* object)

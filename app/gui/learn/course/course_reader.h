@@ -2,7 +2,7 @@
 
 namespace halab::app {
 
-/// Lets screen readers find the chapters as lists and the exercises as their items, which can be pressed.
+/// Exposes chapters to screen readers as lists, and exercises as list items that can be activated.
 void readCourseAloud();
 
 } // namespace halab::app

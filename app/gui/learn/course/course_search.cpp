@@ -8,7 +8,7 @@ namespace halab::app {
 
 namespace {
 
-/// What a student can read of an exercise, without the signs of its markup.
+/// Returns an exercise's title, outcomes and step texts, without Markdown markers.
 QString textsOf(const LabInfo& lab)
 {
     auto texts = lab.title + u'\n' + lab.outcomes.join(u'\n') + u'\n' + lab.says;

@@ -7,19 +7,18 @@
 
 namespace halab::app {
 
-/// Finds exercises by words of their titles, outcomes and steps. Where no exercise speaks of them, it looks into the
-/// nodes' configurations: most of these are alike, so that they would hide the exercises that are about a setting.
+/// Searches exercises by the words in their titles, outcomes and steps. Node configurations are searched only if no
+/// text matches, because they are mostly alike and would bury the exercises that are really about a setting.
 class CourseSearch {
     Q_DECLARE_TR_FUNCTIONS(CourseSearch)
 
 public:
-    /// `level` as labs' files name it; empty: every level.
+    /// `level` is spelled as in lab.yaml. An empty level matches all levels.
     CourseSearch(const QList<LabInfo>& labs, const QString& text, const QString& level);
 
     bool finds(const LabInfo& lab) const;
-    /// Said above what was found in configurations alone; otherwise empty.
+    /// Returns the note to show above the results if the search fell back to configurations, or an empty string.
     QString remark() const;
-    /// Said where nothing was found.
     QString nothing() const;
 
 private:

@@ -22,7 +22,7 @@ QFont titleFont() { return Theme::font(1.0, QFont::Medium); }
 QFont aboutFont() { return Theme::font(12.0 / 13); }
 QFont rowStateFont() { return Theme::font(1.0, QFont::DemiBold); }
 
-/// As much of a text as has room in two lines.
+/// Shortens `text` until it fits on two lines.
 QString fittedTitle(QString text, const QFontMetrics& metrics, int width)
 {
     const auto height = [&] { return metrics.boundingRect(0, 0, width, 10'000, Qt::TextWordWrap, text).height(); };
@@ -74,7 +74,7 @@ void ExerciseRow::setProgress(const LabProgress& progress, bool isNext)
     m_progress = progress;
     m_isNext = isNext;
     tell();
-    updateGeometry(); // what stands on the right leaves the title its width
+    updateGeometry(); // the status text affects the width of the title
     update();
 }
 
@@ -105,7 +105,7 @@ QString ExerciseRow::about() const
     constexpr int lettersMax = 160;
     if (m_lab.isCluster)
         return tr("A cluster without steps");
-    if (!m_lab.error.isEmpty() && !m_lab.isOfCourse()) { // its author reads this
+    if (!m_lab.error.isEmpty() && !m_lab.isOfCourse()) { // show the details to the lab's author
         const auto first = m_lab.error.section(u'\n', 0, 0).remove(m_lab.folder + u'/');
         return first.size() > lettersMax ? first.left(lettersMax) + u'…' : first;
     }
@@ -156,7 +156,7 @@ void ExerciseRow::resizeEvent(QResizeEvent* event)
 void ExerciseRow::paintNumber(QPainter& painter, const QRectF& ring) const
 {
     const auto& colors = Theme::instance().colors();
-    if (m_progress.finished) { // filled where it was passed
+    if (m_progress.finished) { // a check mark, on a filled circle if passed
         const bool isPassed = m_progress.isPassed(m_lab.passPoints);
         painter.setPen(isPassed ? QPen(Qt::NoPen) : QPen(colors.accentText, 1.3));
         painter.setBrush(isPassed ? colors.ok : colors.panel);
@@ -218,7 +218,7 @@ void ExerciseRow::keyPressEvent(QKeyEvent* event)
     case Qt::Key_Down:
     case Qt::Key_Left:
     case Qt::Key_Right:
-        event->ignore(); // the list of chapters knows where they lead
+        event->ignore(); // CourseList handles the arrow keys
         return;
     default:
         QAbstractButton::keyPressEvent(event);

@@ -8,24 +8,24 @@ class QTimer;
 
 namespace halab::app {
 
-/// An exercise as a line of its chapter: number, title, level, and how far the student is. Pressing it opens it, where
-/// it was left.
+/// One row of a ChapterCard, showing an exercise's number, title, level and progress. Clicking it opens or resumes the
+/// exercise.
 class ExerciseRow : public QAbstractButton {
     Q_OBJECT
 
 public:
-    /// `needs` is what its chapter builds on.
+    /// `prerequisites` describes what the exercise's chapter builds on.
     ExerciseRow(const LabInfo& lab, const QString& needs, QWidget* parent = nullptr);
 
     const LabInfo& lab() const { return m_lab; }
-    /// `isNext`: it is the answer to "what now?".
+    /// `isNext` highlights this row as the recommended exercise.
     void setProgress(const LabProgress& progress, bool isNext);
 
     QSize sizeHint() const override;
     QSize minimumSizeHint() const override { return sizeHint(); }
 
 Q_SIGNALS:
-    /// It has the keyboard now.
+    /// Emitted when the row gains the keyboard focus.
     void focused();
 
 protected:
@@ -36,20 +36,21 @@ protected:
     bool event(QEvent* event) override;
 
 private:
+    /// The rectangles in which the parts of the row are painted.
     struct Places {
         QRect number, title, about, state;
     };
     Places places(int width) const;
-    QString about() const; ///< the second line
-    QString state() const; ///< on the right
+    QString about() const; ///< level and duration, or the load error
+    QString state() const; ///< the points or "next", shown on the right
     void tell();
     void paintNumber(QPainter& painter, const QRectF& ring) const;
 
     LabInfo m_lab;
-    QString m_help; ///< what can be done afterwards, and what it builds on
+    QString m_help; ///< learning outcomes and prerequisites
     LabProgress m_progress;
     bool m_isNext = false;
-    QTimer* m_tip; ///< shows by keyboard what the mouse finds by hovering
+    QTimer* m_tip; ///< shows the tooltip after the row is focused by keyboard
 };
 
 } // namespace halab::app

@@ -9,7 +9,7 @@ namespace halab::app {
 
 class WrapLabel;
 
-/// What the program is and how one works with it, for who has not done an exercise yet.
+/// A card that introduces the program to users who haven't done an exercise yet.
 class FirstSteps : public QFrame {
     Q_OBJECT
 

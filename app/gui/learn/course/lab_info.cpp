@@ -42,7 +42,7 @@ LabInfo infoOf(const lab::ExerciseSummary& summary)
     info.alertmanagers = count(lab::NodeKind::Alertmanager);
     info.receivers = count(lab::NodeKind::Receiver);
     info.error = shownText(summary.error);
-    if (!info.error.isEmpty()) { // its file does not tell
+    if (!info.error.isEmpty()) { // the file is invalid, so use the folder name
         info.id = QFileInfo(info.folder).fileName();
         info.title = shownLine(info.id);
     }
@@ -100,7 +100,7 @@ void LabProgress::save(const QString& labId) const
 {
     QSettings settings;
     const auto before = load(labId);
-    // Points of a run that was given up count only as long as none has been finished.
+    // The score of an abandoned run counts only until a run is finished.
     const int kept = finished == before.finished ? std::max(score, before.score) : finished ? score : before.score;
     LabProgress{.score = kept,
         .finished = finished || before.finished,
@@ -127,7 +127,8 @@ QString LabProgress::lastOpen(const QDateTime& now)
 {
     constexpr qint64 secondsOfADay = 24 * 60 * 60;
     const QSettings settings;
-    const auto at = settings.value(QStringLiteral("progress/lastAt")).toDateTime(); // settings of 1.0 have none
+    // missing in settings from version 1.0
+    const auto at = settings.value(QStringLiteral("progress/lastAt")).toDateTime();
     if (at.isValid() && at.secsTo(now) > secondsOfADay)
         return {};
     return settings.value(QStringLiteral("progress/last")).toString();
@@ -170,7 +171,7 @@ CourseInfo findCourse(const QString& folder)
             lab.isChallenge = chapter.endsWithChallenge && &exercise == &chapter.exercises.back();
             lab.number = lab.isChallenge ? ++challenges : ++exercises;
         }
-        if (shown.title.isEmpty()) // what no chapter names
+        if (shown.title.isEmpty()) // labs that belong to no chapter
             shown.title = course.chapters.size() > 1 ? QObject::tr("More exercises") : QObject::tr("All exercises");
     }
     for (const auto& way : course.ways)

@@ -1,5 +1,7 @@
 #pragma once
 
+// The GUI's metadata for labs, chapters and course tracks, and the student's stored progress per lab.
+
 #include <QDateTime>
 #include <QList>
 #include <QString>
@@ -7,98 +9,104 @@
 
 namespace halab::app {
 
-/// A lab as the start page shows it.
+/// The metadata of a lab, prepared for display on the start page.
 struct LabInfo {
+    /// Where a lab comes from.
     enum class Origin {
-        Elsewhere, ///< it is in no list
+        Elsewhere, ///< not in the LabList
         Course,
-        Own, ///< in the folder of one's own labs
-        Class, ///< a teacher has sent it
+        Own, ///< from the user's own labs folder
+        Class, ///< sent by a teacher
     };
 
-    QString id; ///< by which progress, plans and addresses know it; that of its file only in the course
+    QString id; ///< The key used in progress, plans and URLs. It equals the id in lab.yaml only for course labs.
     QString folder, title, summary;
     QString level; ///< beginner, intermediate or advanced
     int minutes = 0;
+    /// The names of the timings that the lab can run with.
     QStringList timings;
     QStringList outcomes; ///< what the student can do afterwards
-    int prometheus = 0, alertmanagers = 0, receivers = 0; ///< how many nodes of each kind
-    QString says; ///< its steps' texts, for a search
-    QString configuration; ///< its nodes' flags and files, for a search
-    QString error; ///< what is wrong with its file; empty if nothing
-    int number = 0; ///< among those of its origin, from 1; exercises and challenges are counted apart. 0: in no list
+    int prometheus = 0, alertmanagers = 0, receivers = 0; ///< number of nodes of each kind
+    QString says; ///< the texts of all steps, for searching
+    QString configuration; ///< the flags and files of all nodes, for searching
+    QString error; ///< why the lab's file failed to load; empty if it is valid
+    /// One-based position among the labs of the same origin, or 0 if unlisted. Exercises and challenges are numbered
+    /// separately.
+    int number = 0;
     bool isChallenge = false;
-    bool isCluster = false; ///< it has no steps, and gives no points
+    bool isCluster = false; ///< just a cluster, without steps or points
     Origin origin = Origin::Elsewhere;
     int passPoints = pointsToPass;
 
     bool isOfCourse() const { return origin == Origin::Course; }
-    /// It can be opened and finished.
+    /// Returns true if the lab loads and has steps to complete.
     bool isExercise() const { return error.isEmpty() && !isCluster; }
 
-    /// Its number as lists show it: "7", or "C2" of a challenge.
+    /// Returns the number as shown in lists: "7", or "C2" for a challenge.
     QString mark() const;
 
-    static constexpr int pointsMax = 100; ///< of every lab
-    static constexpr int pointsToPass = 70; ///< of every lab that does not say otherwise
+    static constexpr int pointsMax = 100; ///< the same for every lab
+    static constexpr int pointsToPass = 70;
 };
 
-/// A level in the words of the start page: beginner, operator, expert.
+/// Returns the display name of a level: beginner, operator or expert.
 QString levelName(const QString& level);
 
 /// A chapter of the course.
 struct ChapterInfo {
     QString title;
-    QString needs; ///< what it builds on; may be empty
+    QString needs; ///< may be empty
     QList<LabInfo> labs;
 };
 
-/// A way through the course, for a given time.
+/// A track: a schedule of labs and breaks that fits the course into a given amount of time.
 struct WayInfo {
     struct Item {
-        QString lab; ///< its id; empty: a break
-        int minutes = 0; ///< with the discussion that follows a lab
+        QString lab; ///< empty for a break
+        int minutes = 0; ///< includes the discussion after a lab
     };
 
     QString id, title, about;
     QList<QList<Item>> days;
 
-    QStringList labs() const; ///< their ids
+    QStringList labs() const;
 };
 
 struct CourseInfo {
-    QList<ChapterInfo> chapters; ///< none is empty
+    QList<ChapterInfo> chapters; ///< each has at least one lab
     QList<WayInfo> ways;
-    QString mistake; ///< in the file that gives the labs their places; empty if none
-    QString trouble; ///< with the folder of one's own labs, as a sentence; empty if none
+    QString mistake; ///< error in the file that orders the labs; empty if there is none
+    QString trouble; ///< describes a problem with the user's own labs folder; empty if there is none
 
-    /// All labs in teaching order.
+    /// Returns all labs in teaching order.
     QList<LabInfo> labs() const;
 };
 
-/// How far the student has come with a lab; kept between sessions.
+/// A student's progress in one lab, stored in the settings.
 struct LabProgress {
-    int score = -1; ///< the best one of those that were finished, or else of those that were begun; -1: not started
-    bool finished = false; ///< once, with however many points
-    QString step; ///< where it was left
-    bool isKept = false; ///< the lab can go on there (saved_runs.h)
-    QDateTime finishedAt = {}; ///< the last time; invalid if an older version did not note it
+    /// The best score of the finished runs, or of the unfinished runs if none was finished. -1 if not started.
+    int score = -1;
+    bool finished = false; ///< finished at least once, with any score
+    QString step; ///< title of the step at which the student stopped
+    bool isKept = false; ///< the lab can be resumed at `step` (saved_runs.h)
+    QDateTime finishedAt = {}; ///< most recent finish; invalid if an older version didn't record it
 
     bool isPassed(int passPoints = LabInfo::pointsToPass) const { return finished && score >= passPoints; }
 
     static LabProgress load(const QString& labId);
-    /// Of the lab that is worked on now. A better result of before stays.
+    /// Saves this progress, retaining a better earlier result, and records the lab as the most recently used one.
     void save(const QString& labId) const;
-    /// Just as it is.
+    /// Writes these values to the settings without comparing them to the stored ones.
     void put(const QString& labId) const;
-    /// The lab that was worked on last, within the day before `now`, and is not finished; empty if none.
+    /// Returns the id of the most recently used lab if it is unfinished and was used in the 24 hours before `now`.
+    /// Otherwise returns an empty string.
     static QString lastOpen(const QDateTime& now = QDateTime::currentDateTime());
 };
 
-/// The lab in a folder, which holds lab.yaml.
+/// Reads the metadata of the lab whose lab.yaml is in `folder`.
 LabInfo readLab(const QString& folder);
 
-/// The labs in `folder`, with their places in the course.
+/// Reads the labs in `folder` and arranges them into chapters and tracks.
 CourseInfo findCourse(const QString& folder);
 
 } // namespace halab::app

@@ -26,7 +26,8 @@ QString sentLabsFolder()
     return QStandardPaths::writableLocation(QStandardPaths::GenericDataLocation) + QStringLiteral("/halab/class-labs");
 }
 
-/// Changes whenever a file in the folder does. Watching would miss editors that replace files, and network drives.
+/// Returns a string that changes whenever a file in the folder does. We poll, because a file watcher would miss network
+/// drives and editors that replace files.
 QString stampOfFolder(const QString& folder)
 {
     constexpr int entriesMax = 500;
@@ -58,7 +59,7 @@ LabList::LabList(const QString& labsFolder, QObject* parent)
     readFolders();
     publish();
     if (!can(Ability::Folders))
-        return; // nobody else writes there
+        return; // no other program can change the folders
     constexpr int lookEveryMs = 2000;
     auto* look = new QTimer(this);
     connect(look, &QTimer::timeout, this, &LabList::refresh);
@@ -152,7 +153,7 @@ QStringList LabList::showOnly(const QStringList& names, const QString& packedFol
             chapter.labs << *lab;
     }
     for (auto& lab : chapter.labs)
-        lab.isChallenge = false; // what was chosen is no extra
+        lab.isChallenge = false; // an explicitly selected lab is not optional
     numberLabs(chapter.labs);
     m_course = {};
     if (!chapter.labs.isEmpty())
@@ -169,7 +170,7 @@ void LabList::refresh()
         publish();
 }
 
-/// Whether anything has changed.
+/// Updates the cache from disk. Returns true if anything changed.
 bool LabList::readFolders()
 {
     QMap<QString, Read> read;
@@ -178,7 +179,7 @@ bool LabList::readFolders()
         auto& one = read[folder] = m_read.value(folder);
         auto stamp = stampOfFolder(folder);
         if (one.lab.error.isEmpty() && one.lab.id == id && one.stamp == stamp)
-            return; // the mistake of another one may be in a file outside its folder
+            return; // broken labs are always reread: the error may be outside their folder
         const auto before = std::exchange(one, {.stamp = std::move(stamp), .lab = readLab(folder)});
         one.lab.id = id;
         one.lab.origin = origin;
@@ -214,7 +215,7 @@ void LabList::publish()
                 chapter.labs << one.lab;
         numberLabs(chapter.labs);
         if (!chapter.labs.isEmpty())
-            m_shown.chapters.prepend(chapter); // they are few, and the course fills the screen
+            m_shown.chapters.prepend(chapter); // first, so that the long course doesn't hide them
     }
     m_labs = m_shown.labs();
     Q_EMIT changed();

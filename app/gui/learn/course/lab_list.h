@@ -1,7 +1,7 @@
 #pragma once
 
-// The labs of a window: the course, one's own, and those that a class has sent. There is one list, and it changes while
-// the window is open. So ask it when you need it, keep ids and not places, or follow changed().
+// The window's single list of labs: the course, the user's own labs, and labs received from a class. It changes at run
+// time, so query it when needed, store ids instead of indexes, or connect to changed().
 
 #include "base/result.h"
 #include "gui/learn/course/lab_info.h"
@@ -21,42 +21,42 @@ class LabList : public QObject {
     Q_OBJECT
 
 public:
-    static constexpr qsizetype sentMax = 50; ///< those that were sent longest ago make room
+    static constexpr qsizetype sentMax = 50; ///< the oldest are deleted beyond this limit
 
     /// `labsFolder` holds the course.
     explicit LabList(const QString& labsFolder, QObject* parent = nullptr);
 
     const CourseInfo& course() const { return m_shown; }
-    const QList<LabInfo>& labs() const { return m_labs; } ///< those of a class, one's own, the course
-    /// By its id, or else by the name of its folder.
+    const QList<LabInfo>& labs() const { return m_labs; } ///< class labs, then own labs, then the course
+    /// Finds a lab by id, or else by folder name.
     std::optional<LabInfo> find(const QString& name) const;
-    /// Which of them runs, for instance. What lab.yaml calls `id` does not tell.
+    /// Finds a lab by its folder, for example to identify the running lab. The `id` in lab.yaml is not unique enough
+    /// for that.
     std::optional<LabInfo> inFolder(const QString& folder) const;
-    /// The 31 of "exercise 7 of 31".
+    /// Counts the labs with the same origin and type as `lab`: the 31 in "exercise 7 of 31".
     int countBeside(const LabInfo& lab) const;
 
-    /// Into the folder of one's own labs, as the folder `name`. Files that are there already are written over.
+    /// Writes a lab to the subfolder `name` of the user's own labs folder, overwriting existing files.
     Result<LabInfo> addOwn(const QString& name, const lab::LabBundle& lab);
-    /// Keeps a lab that a class has sent, in place of an earlier one with that name, whose progress it takes over.
-    /// `name` has 1 to 120 lowercase letters, digits, dashes and dots. The lab's id is sentId(name).
+    /// Stores a lab received from a class. It replaces an earlier lab of the same name and inherits its progress.
+    /// `name` must be 1 to 120 lowercase letters, digits, dashes and dots. The lab's id is classLabId(name).
     Result<LabInfo> addSent(const QString& name, const lab::LabBundle& lab);
     static QString sentId(const QString& name) { return QStringLiteral("class.") + name; }
-    /// Deletes the folder of a lab that is not of the course. Its progress stays.
+    /// Deletes the folder of an own lab or class lab. The stored progress is retained.
     Status remove(const LabInfo& lab);
 
-    /// From now on the course is these labs, in this order, and one's own are not shown. A name is that of a folder in
-    /// `packedFolder` (its id is then "packed.NAME"), or else one of the course. Returns the names that it did not
-    /// find.
+    /// Replaces the course with the named labs, in the given order, and hides the user's own labs. Each name is looked
+    /// up in `packedFolder` (giving the id "packed.NAME"), then in the course. Returns the names that were not found.
     QStringList showOnly(const QStringList& names, const QString& packedFolder = {}, const QString& title = {});
 
-    /// Reads what has changed in the folders. On a desktop it does so by itself, too, every two seconds.
+    /// Rescans the folders and emits changed() if needed. On the desktop, this also happens every two seconds.
     void refresh();
 
 Q_SIGNALS:
     void changed();
 
 private:
-    /// A lab's folder when it was read.
+    /// A lab's metadata, with the fingerprint that its folder had when it was read.
     struct Read {
         QString stamp;
         LabInfo lab;
@@ -66,10 +66,11 @@ private:
     void publish();
     Result<LabInfo> added(const QString& folder);
 
-    CourseInfo m_course; ///< without the labs of the folders
-    bool m_isChosen = false; ///< by showOnly()
-    QMap<QString, Read> m_read; ///< by their folders
-    QString m_trouble; ///< with the folder of own labs
+    CourseInfo m_course; ///< excludes own labs and class labs
+    bool m_isChosen = false; ///< set by restrictTo()
+    QMap<QString, Read> m_read; ///< own labs and class labs, by folder
+    QString m_trouble;
+    /// m_baseCourse plus the chapters for own labs and class labs.
     CourseInfo m_shown;
     QList<LabInfo> m_labs;
 };

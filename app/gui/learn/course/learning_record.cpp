@@ -17,7 +17,7 @@ constexpr QLatin1String version("1.");
 constexpr auto letters = QByteArray::Base64UrlEncoding | QByteArray::OmitTrailingEquals;
 constexpr std::size_t plainBytesMax = 1024UL * 1024;
 
-/// Short, however long the id is.
+/// Returns a short hash of the lab's id, to save space in the record.
 std::string keyOf(const LabInfo& lab) { return sha256Hex(lab.id.toStdString()).substr(0, 8); }
 
 struct Begun {
@@ -26,7 +26,7 @@ struct Begun {
     std::optional<lab::SavedRun> run = {};
 };
 
-/// Empty if it is too long.
+/// Returns an empty string if the result would exceed the size limits.
 QString dataOf(const std::vector<Begun>& begun)
 {
     json::Writer out;
@@ -83,7 +83,7 @@ Status bringLearningRecord(const LearningRecord& record, const QList<LabInfo>& l
     HALAB_TRY(text);
     const auto all = json::parse(*text);
     HALAB_TRY(all);
-    auto ordered = labs; // what is saved last is what the start page goes on with
+    auto ordered = labs; // save the most recent lab last, so that the start page offers it
     std::ranges::stable_partition(ordered, [&](const LabInfo& lab) { return lab.id != record.location; });
     for (const auto& lab : ordered) {
         const auto& kept = (*all)[detail::keyOf(lab)];

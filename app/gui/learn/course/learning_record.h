@@ -1,6 +1,6 @@
 #pragma once
 
-// The progress in a packed course, as a learning platform keeps it.
+// Converts the progress in a packed course to and from the record that a learning platform (LMS) stores.
 
 #include "base/result.h"
 #include "gui/kit/platform/packing.h"
@@ -8,11 +8,12 @@
 
 namespace halab::app {
 
-/// The score is the mean of the labs' points. The course is completed when all are finished, and passed when all are
-/// passed. The data always has the points, and the steps of unfinished labs as far as they fit, first those of `last`.
+/// Builds the record from the stored progress. Its score is the mean of the labs' scores. The course is "completed"
+/// when all labs are finished, and "passed" when all are passed. The data always includes the scores, plus as many
+/// saved runs as fit, starting with that of `lastLabId`.
 LearningRecord learningRecordOf(const QList<LabInfo>& labs, const QString& last);
 
-/// Makes it the progress of those labs that it knows.
+/// Restores the progress of those `labs` that appear in `record`.
 Status bringLearningRecord(const LearningRecord& record, const QList<LabInfo>& labs);
 
 } // namespace halab::app

@@ -1,6 +1,6 @@
 #pragma once
 
-// The course is drawn for letters of 13 pixels; with larger ones all its measures grow.
+// Scales pixel sizes, which were designed for a 13-pixel font, to the current font size.
 
 #include "gui/kit/theme/theme.h"
 

@@ -106,7 +106,7 @@ void NextCard::dress()
                                .arg(colors.accentText.name(), colors.accentSoft.name()));
     m_button->setStyleSheet(QStringLiteral("min-height:%1px; min-width:%2px;")
                                 .arg(Theme::target(atTextSize(30)))
-                                .arg(atTextSize(58))); // without its edge
+                                .arg(atTextSize(58))); // excluding padding and border
     arrange();
 }
 
@@ -118,8 +118,8 @@ void NextCard::arrange()
     m_row->setDirection(width() >= atTextSize(withButtonBeside) ? QBoxLayout::LeftToRight : QBoxLayout::TopToBottom);
 }
 
-/// Not setMinimumHeight(), which layouts take for all that the card needs: on a phone its texts need more.
-/// It asks for no width, or it would never get narrow enough to put its picture away.
+/// Avoids setMinimumHeight(), which would override the larger height that the texts need on a phone. Requests no width,
+/// or the card could never get narrow enough to hide its thumbnail.
 QSize NextCard::minimumSizeHint() const
 {
     constexpr int lowest = 136;

@@ -13,21 +13,21 @@ namespace halab::app {
 class ClusterPicture;
 class WrapLabel;
 
-/// The card at the top of the course: what to do now, and a button that does it.
+/// The card at the top of the start page that recommends an exercise, with a button to start it.
 class NextCard : public QFrame {
     Q_OBJECT
 
 public:
     explicit NextCard(QWidget* parent = nullptr);
 
-    /// `level` is the one that was chosen, or empty.
+    /// `level` is the selected level filter, or empty.
     void present(WhatNext::Why why, const LabInfo& lab, const LabProgress& progress, const QString& level);
     QPushButton* button() const { return m_button; }
     QSize minimumSizeHint() const override;
 
 Q_SIGNALS:
     void openWanted();
-    void continueWanted(); ///< at the step that was left
+    void continueWanted(); ///< at the step where the student stopped
 
 protected:
     void resizeEvent(QResizeEvent* event) override;
@@ -44,7 +44,7 @@ private:
     QLabel* m_level;
     QLabel* m_facts;
     QPushButton* m_button;
-    bool m_goesOn = false; ///< the button leads to the step that was left
+    bool m_goesOn = false; ///< the button resumes instead of starting over
 };
 
 } // namespace halab::app

@@ -7,7 +7,7 @@ class QPushButton;
 
 namespace halab::app {
 
-/// Beside the next exercise: the way to a cluster of one's own.
+/// A start page card with buttons to build, open or watch the user's own cluster.
 class OwnClusterCard : public QFrame {
     Q_OBJECT
 
@@ -17,7 +17,7 @@ public:
 Q_SIGNALS:
     void buildWanted();
     void openWanted();
-    void runningWanted(); ///< to watch one that runs somewhere
+    void runningWanted(); ///< to watch a cluster that is already running
 
 private:
     void dress();

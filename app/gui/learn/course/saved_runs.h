@@ -9,16 +9,17 @@
 
 namespace halab::app {
 
-/// Exercises that were left before their end, in the settings: what "Continue" goes on with.
+/// Stores unfinished exercise runs in the settings, so that "Continue" can resume them.
 class SavedRuns {
 public:
-    /// Nothing where there is nothing to go on with.
+    /// Returns the saved run of this lab, or std::nullopt if there is none to resume.
     static std::optional<lab::SavedRun> load(const QString& labId);
-    /// A finished exercise has nothing to go on with. A run of before that is further stays, unless the student has
-    /// `startedOver` and finished a step since. Returns false where it does: the place to go on is that one's.
+    /// Saves the steps completed so far, or deletes the saved run if the exercise is finished. An earlier run that got
+    /// further is retained, unless the student has `startedOver` and completed a step since. Returns false if the
+    /// earlier run remains the one to resume.
     static bool save(const QString& labId, const lab::GuideView& guide, const std::string& timing,
         std::uint64_t seed = 0, bool startedOver = false);
-    /// One from elsewhere, in the place of what is there.
+    /// Replaces the saved run unconditionally, for example with an imported one.
     static void keep(const QString& labId, const lab::SavedRun& run);
 };
 

@@ -4,7 +4,7 @@
 
 namespace halab::app {
 
-/// A field for a search, with its sign and its key. Escape, or a click on the cross, empties it.
+/// A search box with a magnifier icon and a shortcut hint. Escape or the clear button empties it.
 class SearchField : public QLineEdit {
     Q_OBJECT
 
@@ -15,7 +15,7 @@ public:
     QSize minimumSizeHint() const override;
 
 Q_SIGNALS:
-    /// Enter or Down: on to what was found.
+    /// Emitted on Enter or Down, to move the focus to the results.
     void resultsWanted();
 
 protected:
@@ -26,8 +26,8 @@ protected:
 
 private:
     void dress();
-    QRect cross() const; ///< nothing while the field is empty
-    QRect key() const; ///< where the key is named, while there is nothing else to say
+    QRect cross() const; ///< a null rectangle while the field is empty
+    QRect key() const; ///< the hint is only painted while the field is empty
 };
 
 } // namespace halab::app

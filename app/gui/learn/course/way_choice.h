@@ -11,19 +11,20 @@ namespace halab::app {
 class TabStrip;
 class WrapLabel;
 
-/// The ways through the course to choose from, and what the chosen one takes. The choice is kept between sessions.
+/// Lets the student choose a track through the course, and shows how long it takes. The choice is stored in the
+/// settings.
 class WayChoice : public QWidget {
     Q_OBJECT
 
 public:
     explicit WayChoice(QWidget* parent = nullptr);
 
-    /// It is hidden if the course has no ways.
+    /// Shows the tracks of `course`, or hides the widget if it has none.
     void setCourse(const CourseInfo& course);
-    /// The ids of the chosen way's labs; empty for the whole course.
+    /// Returns the lab ids of the selected track, or an empty list if the whole course is selected.
     QStringList labs() const { return way().labs(); }
     void chooseAll();
-    /// Reads the student's progress again.
+    /// Updates the description from the student's stored progress.
     void refresh();
 
 Q_SIGNALS:

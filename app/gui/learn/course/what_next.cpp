@@ -6,7 +6,8 @@ namespace {
 
 bool isOfLevel(const LabInfo& lab, const QString& level) { return level.isEmpty() || lab.level == level; }
 
-/// The first of the course at or after `from` that can be done and is not done yet; -1 if none.
+/// Returns the index of the first valid, unfinished course lab at or after `from` that matches the filters, or -1. A
+/// skipped challenge is returned only if nothing else is left.
 int firstOpen(int from, const QList<LabInfo>& labs, const QList<LabProgress>& progress, const QString& level,
     const QStringList& way)
 {

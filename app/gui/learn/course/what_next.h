@@ -1,6 +1,6 @@
 #pragma once
 
-// The answer to "what now?": one exercise of the course.
+// Recommends the exercise that a student should do next.
 
 #include "gui/learn/course/lab_info.h"
 
@@ -10,26 +10,28 @@ namespace halab::app {
 
 struct WhatNext {
     enum class Why {
-        Nothing, ///< there is no exercise
-        Begin, ///< nothing was done yet
-        GoOn, ///< it was left in the middle
-        Next, ///< the first that is not done
-        Further, ///< the same, as the chosen level or way is done
-        Better, ///< all are done; this one has the fewest points
+        Nothing,
+        Begin, ///< the student hasn't started the course
+        GoOn, ///< the student stopped in the middle of this lab
+        Next, ///< the first unfinished lab of the selected level and track
+        Further, ///< the selected level or track is done, so this lab is from outside it
+        Better, ///< all labs are finished, and this one has the lowest score
     };
 
     Why why = Why::Nothing;
-    int lab = -1; ///< its place in the course
+    int lab = -1; ///< index into the list of labs, or -1
 };
 
-/// `progress` has one entry a lab. `level` is that of the labs' files; empty: every level. `left` is the lab that was
-/// left in the middle, or empty. `way` has the ids of the chosen way; empty: the whole course. A challenge that the
-/// student has gone past comes after everything else. A lab that is not of the course is only ever gone on with.
+/// Picks the lab to offer on the start page. Skipped challenges come after everything else, and labs outside the course
+/// are only recommended for resuming.
+///
+/// `progress` has one entry per lab. `level` (as in lab.yaml) and `trackLabIds` are filters, which match everything
+/// when empty. `interruptedLabId` is the lab that the student stopped in, or empty.
 WhatNext whatNext(const QList<LabInfo>& labs, const QList<LabProgress>& progress, const QString& level,
     const QString& left, const QStringList& way = {});
 
-/// The exercise to open after `lab`: the next one of the level or way that is not done, then one from before it; -1
-/// if all are done. Labs that are not of the course come only after one of their own chapter.
+/// Returns the index of the next unfinished exercise after `labIndex`, preferring the given level and track and
+/// wrapping around. Returns -1 if all are finished. A lab outside the course only follows a lab of the same origin.
 int nextAfter(int lab, const QList<LabInfo>& labs, const QList<LabProgress>& progress, const QString& level,
     const QStringList& way = {});
 

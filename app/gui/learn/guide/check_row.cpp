@@ -20,7 +20,8 @@ namespace halab::app {
 
 namespace {
 
-constexpr auto generous = std::chrono::minutes{10}; ///< a limit for the student, not how long something takes
+/// A check window of at least this length is a time limit for the student, not an expected duration.
+constexpr auto generous = std::chrono::minutes{10};
 
 QString windowText(const lab::CheckView& check)
 {
@@ -34,7 +35,8 @@ QString windowText(const lab::CheckView& check)
     return CheckRow::tr("%1–%2 s").arg(from, 0, 'g', 4).arg(to, 0, 'g', 4);
 }
 
-/// How long it took is worth a word: not where the student had as much time as they wanted, or where it was so at once.
+/// Returns true if the elapsed time is worth showing. It isn't if the check has no time window, has to hold for the
+/// entire window, or passed immediately.
 bool isTimed(const lab::CheckView& check)
 {
     constexpr std::chrono::milliseconds atOnce(50);
@@ -51,12 +53,13 @@ QString timeText(const lab::CheckView& check)
     return windowText(check);
 }
 
-/// "after 7.6 s = 1.2 scrape + 0.4 evaluation + 4.0 for + 2.0 group wait"; "Result in 4 s."
+/// Describes a check's timing, such as "after 7.6 s = 1.2 scrape + 0.4 evaluation + 4.0 for + 2.0 group wait" or
+/// "Result in 4 s." May return an empty string.
 QString timeSentence(const lab::CheckView& check)
 {
     if (check.verdict == lab::Verdict::Pass) {
         const bool isWorthIt = check.elapsed >= std::chrono::seconds{1} && check.windowTo < generous &&
-            check.elapsed < check.windowTo; // else nothing came, and the time is that of the window
+            check.elapsed < check.windowTo; // otherwise the window just expired without an event
         if (!isTimed(check) || (!isWorthIt && check.sum.empty()))
             return {};
         const auto after = CheckRow::tr("after %1").arg(distanceText(check.elapsed));
@@ -72,7 +75,7 @@ QString timeSentence(const lab::CheckView& check)
         : QString();
 }
 
-/// "Both received it 4.7 s after the stop."
+/// Returns true for a text such as "Both received it 4.7 s after the stop."
 bool tellsTime(const QString& text)
 {
     static const QRegularExpression time(
@@ -80,7 +83,8 @@ bool tellsTime(const QString& text)
     return text.contains(time);
 }
 
-/// What stands below the name in the calm look. A time is said once, but for the sum behind it.
+/// Returns the text below the check's title in the calm view. A duration that the check's own text mentions is repeated
+/// only to show its breakdown.
 QString calmText(const lab::CheckView& check)
 {
     const auto text = shownText(check.text);

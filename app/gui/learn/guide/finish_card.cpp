@@ -27,11 +27,11 @@ namespace halab::app {
 
 namespace {
 
-/// Where the points of a step went, a line each.
+/// Appends one line to `out` for each reason why the step lost points.
 void collectLosses(const lab::StepView& step, QStringList& out)
 {
     const auto line = [&](int points, const QString& what, const QString& why) {
-        const bool isQuestion = what.endsWith(u'?'); // no colon stands behind its mark
+        const bool isQuestion = what.endsWith(u'?'); // avoid a colon after a question mark
         out << (isQuestion ? FinishCard::tr("−%1  %2 (%3)") : FinishCard::tr("−%1  %2: %3")).arg(points).arg(what, why);
     };
     const auto title = shownLine(step.title);
@@ -52,7 +52,7 @@ void collectLosses(const lab::StepView& step, QStringList& out)
     }
 }
 
-/// What the student has said of something that was measured later.
+/// Returns the questions that the student answered and whose outcome has since been measured.
 std::vector<lab::QuestionView> predictionsOf(const lab::GuideView& guide)
 {
     const auto isCompared = [](const lab::QuestionView& one) { return !one.answer.empty() && !one.truth.empty(); };
@@ -64,7 +64,7 @@ std::vector<lab::QuestionView> predictionsOf(const lab::GuideView& guide)
     return out;
 }
 
-/// A column that is empty and hidden until there is something for it.
+/// Creates an empty, hidden container with a vertical layout.
 QWidget* makeSection(const QString& name, QWidget* parent)
 {
     auto* section = new QWidget(parent);
@@ -76,10 +76,11 @@ QWidget* makeSection(const QString& name, QWidget* parent)
     return section;
 }
 
+/// Hides a section and replaces its contents with a heading.
 void beginSection(QWidget* section, const QString& title)
 {
     qDeleteAll(section->findChildren<QWidget*>(QString(), Qt::FindDirectChildrenOnly));
-    section->hide(); // what is added to something visible is seen only later
+    section->hide(); // children added to a visible widget would only appear later
     auto* heading = new QLabel(title, section);
     heading->setProperty("role", "section");
     section->layout()->addWidget(heading);
@@ -177,7 +178,8 @@ void FinishCard::showEvent(QShowEvent* event)
     m_pointer = QCursor::pos();
 }
 
-/// It may appear under the pointer of somebody who has clicked an answer, and clicks once more in the same place.
+/// Ignores accidental clicks just after the card appears. It may appear under the pointer of a student who clicked an
+/// answer and then clicks again.
 bool FinishCard::eventFilter(QObject* watched, QEvent* event)
 {
     constexpr qint64 unseenMs = 800;
@@ -203,7 +205,7 @@ void FinishCard::showPredictions(const lab::GuideView& guide)
     m_predictions->setVisible(!questions.empty());
 }
 
-/// Each a button, and below it what to look at.
+/// Shows a button for each fork, with its description below.
 void FinishCard::showForks(const std::vector<lab::ForkView>& forks)
 {
     std::vector<std::string> titles;

@@ -14,18 +14,19 @@ namespace halab::app {
 class TermLabel;
 class WrapLabel;
 
-/// The end of an exercise: its last words, where points went, what was predicted, and what comes next. The guide
-/// decides when it is seen.
+/// The result card of a finished exercise: closing text, lost points, predictions and what to do next. GuidePanel
+/// controls its visibility.
 class FinishCard : public QFrame {
     Q_OBJECT
 
 public:
     explicit FinishCard(QWidget* parent = nullptr);
     void show(const lab::GuideView& guide);
-    /// The terms of the glossary that the steps have explained already.
+    /// Sets the glossary terms that the steps already link, so that they aren't linked again.
     void setExplained(const QSet<int>& terms) { m_explained = terms; }
-    /// The exercise that comes next; without one there is no button.
+    /// Sets the title of the next exercise. An empty title hides the "Next exercise" button.
     void setNext(const QString& title);
+    /// Returns the button that should get the keyboard focus.
     QWidget* firstControl() const;
 
 Q_SIGNALS:
@@ -35,7 +36,7 @@ Q_SIGNALS:
     void reportWanted();
     void recordingWanted();
     void exportWanted();
-    void forkWanted(int index); ///< of GuideView::forks
+    void forkWanted(int index); ///< a "what if" variant was chosen; `index` is into GuideView::forks
     void eventWanted(quint64 event);
 
 protected:
@@ -49,18 +50,18 @@ private:
 
     WrapLabel* m_title = nullptr;
     TermLabel* m_text = nullptr;
-    QSet<int> m_explained; ///< terms, by the steps
+    QSet<int> m_explained;
     WrapLabel* m_losses = nullptr;
     WrapLabel* m_nextTitle = nullptr;
     QPushButton* m_next = nullptr;
     QPushButton* m_home = nullptr;
-    QPushButton* m_export = nullptr; ///< of a cluster that has been through a trial
+    QPushButton* m_export = nullptr; ///< only shown if the cluster was tested with failure rounds
     QElapsedTimer m_seenSince;
-    QPoint m_pointer; ///< where it was then
-    QWidget* m_predictions = nullptr; ///< the student's own, beside what came
-    QString m_predicted; ///< what stands there, as one text
-    QWidget* m_forks = nullptr; ///< “What if”
-    std::vector<std::string> m_forkTitles; ///< that stand there
+    QPoint m_pointer;
+    QWidget* m_predictions = nullptr; ///< the student's predictions next to the outcomes
+    QString m_predicted; ///< identifies the displayed predictions, to avoid rebuilding them
+    QWidget* m_forks = nullptr; ///< the "What if" buttons
+    std::vector<std::string> m_forkTitles; ///< of the displayed buttons, to avoid rebuilding them
 };
 
 } // namespace halab::app

@@ -32,9 +32,10 @@ namespace halab::app {
 
 namespace {
 
+/// Below this panel height in pixels, the production card uses less space.
 constexpr int lowWindow = 600;
 
-/// Whether the student has begun to work on a step.
+/// Returns true if the student has started working on the step, or the lab is playing it.
 bool hasBegun(const lab::GuideView& guide, const lab::StepView& step)
 {
     const auto isTouched = [&](const lab::CheckView& check) {
@@ -45,14 +46,12 @@ bool hasBegun(const lab::GuideView& guide, const lab::StepView& step)
         std::ranges::any_of(step.hints, &lab::HintView::shown);
 }
 
-/// The step says that something was wrong: with what was done, or with how things went.
 bool hasGoneWrong(const lab::StepView& step)
 {
     const auto hasFailed = [](const lab::CheckView& check) { return check.verdict == lab::Verdict::Fail; };
     return !step.wrongWays.empty() || std::ranges::any_of(step.checks, hasFailed);
 }
 
-/// One of the buttons for who is stuck.
 bool isHelp(const QWidget* widget)
 {
     while (widget && !qobject_cast<const HelpButtons*>(widget))
@@ -60,7 +59,7 @@ bool isHelp(const QWidget* widget)
     return widget;
 }
 
-/// Room around a widget that goes with it. (The margins of a plain layout stay when all in it is hidden.)
+/// A layout for one widget, whose margins vanish when the widget is hidden. A plain layout would keep them.
 class RowOfOne : public QHBoxLayout {
 public:
     RowOfOne(QWidget* widget, const QMargins& margins)
@@ -113,7 +112,7 @@ GuidePanel::GuidePanel(QWidget* parent)
     outer->addLayout(new RowOfOne(m_timeWaits, {18, 4, 18, 0}));
     outer->addLayout(new RowOfOne(makeNext(), {18, 4, 18, 10}));
     outer->addWidget(makeScore());
-    (isEmbedded() ? m_column : outer)->addWidget(makeFoot()); // a low frame needs the room for the step
+    (isEmbedded() ? m_column : outer)->addWidget(makeFoot()); // an embedded frame is short, so its footer scrolls
 }
 
 void GuidePanel::clear()
@@ -208,7 +207,7 @@ void GuidePanel::setSmall(bool isSmall)
     arrangeFoot();
 }
 
-/// The buttons of the current step stand in its card, or at the foot where there is little room. The focus goes along.
+/// Moves the help buttons between the current step's card and the footer, and the focus with them.
 void GuidePanel::arrangeFoot()
 {
     const auto* card = currentCard();
@@ -228,7 +227,7 @@ void GuidePanel::arrangeFoot()
             : card                ? card->help()->firstControl()
                                   : m_finish->firstControl();
         if (hadFocus && now && now->isVisible())
-            now->setFocus(Qt::OtherFocusReason); // before the others go: it would choose its place by itself
+            now->setFocus(Qt::OtherFocusReason); // before hiding, or Qt would pick the next focus widget
         m_foot->setVisible(isNeeded);
     }
     putAside();
@@ -280,7 +279,7 @@ void GuidePanel::show(const lab::GuideView& guide)
     for (qsizetype i = 0; i < m_cards.size(); ++i)
         m_cards[i]->show(guide.steps[std::size_t(i)], guide);
     const bool wasResuming = std::exchange(m_isResuming, guide.isCatchingUp());
-    if (m_isResuming) // a repeated run may come to its end before the next look, and nothing in it is new
+    if (m_isResuming) // a repeated run may finish before the next update, and none of its steps is new
         m_wanted = guide.mode == lab::LabMode::Repeating ? int(m_cards.size())
                                                          : std::max(0, guide.currentStep) + guide.stepsToResume;
     m_isFinished = guide.finished;
@@ -298,7 +297,8 @@ void GuidePanel::show(const lab::GuideView& guide)
     m_scoreBar->set(guide.scoreMax > 0 ? double(guide.score) / guide.scoreMax : 0, QStringLiteral("accent"));
     if (const int before = m_current; guide.currentStep != before) {
         m_current = guide.currentStep;
-        // Of what was played to come there only the wanted step is new, if the lab has solved it meanwhile.
+        // Replayed steps aren't new to the student. The exception is the target step, if the lab has solved it
+        // meanwhile.
         enterStep(!wasResuming ? before : m_wanted < m_current ? m_wanted : -1);
     } else if (hasStep) {
         foldWhatWasRead(guide);
@@ -307,7 +307,7 @@ void GuidePanel::show(const lab::GuideView& guide)
         m_help->show(guide.steps[std::size_t(guide.currentStep)], guide.mode != lab::LabMode::Student);
     m_steps->show(guide);
     arrangeSteps();
-    // Last: the step that led there has opened, and wants to be seen as well.
+    // Do this last, so that it overrides the scroll request of the step that has just expanded.
     if (!wasFinished && !m_finish->isHidden())
         reveal(m_finish);
     else if (!hadEnd && !m_lastWindow->isHidden())
@@ -340,8 +340,8 @@ void GuidePanel::enterStep(int before)
         m_read = -1;
     const bool isNext = !m_isResuming && before >= 0 && before < passed();
     const bool isReading = m_isCalm && m_kept >= 0 && m_kept < passed();
-    if (isNext && !isReading) { // times and explanations are new: they stay until the student goes on
-        for (int i = before; i < passed(); ++i) // first: closing another one looks at what is open
+    if (isNext && !isReading) { // keep the new times and explanations open until the student moves on
+        for (int i = before; i < passed(); ++i) // expand first: collapsing a card checks which cards are open
             m_cards[i]->setOpen(true);
         foldKept(before);
         m_kept = before;
@@ -350,7 +350,8 @@ void GuidePanel::enterStep(int before)
         reveal(card);
 }
 
-/// In the calm view it would hide what the current step says to a mistake.
+/// Collapses the held steps once the student starts the current one. The calm view does so only after a mistake, whose
+/// feedback a held step would hide.
 void GuidePanel::foldWhatWasRead(const lab::GuideView& guide)
 {
     const auto& step = guide.steps[std::size_t(guide.currentStep)];
@@ -360,21 +361,22 @@ void GuidePanel::foldWhatWasRead(const lab::GuideView& guide)
     m_kept = -1;
 }
 
-/// Several steps may have passed at once, and stayed open together.
+/// Collapses the steps from m_heldStep up to, but excluding, `end`. There are several if they completed at the same
+/// time.
 void GuidePanel::foldKept(int end)
 {
     for (int i = m_kept; i >= 0 && i < end; ++i)
         m_cards[i]->setOpen(false);
 }
 
-/// It stays in sight while what is above it folds, and while it grows itself.
+/// Scrolls to `widget` and keeps it visible while it grows or the content above it collapses.
 void GuidePanel::reveal(QWidget* part)
 {
     m_revealed = part;
     revealSoon();
 }
 
-/// Once the layout has its place.
+/// Defers the scrolling until the layout has been updated.
 void GuidePanel::revealSoon()
 {
     if (m_revealed && !std::exchange(m_isRevealing, true))
@@ -383,7 +385,7 @@ void GuidePanel::revealSoon()
 
 void GuidePanel::forgetRevealed() { m_revealed.clear(); }
 
-/// What is higher than the view shows its beginning.
+/// Shows the top of the target if it is taller than the viewport.
 void GuidePanel::showRevealed()
 {
     m_isRevealing = false;
@@ -397,7 +399,7 @@ void GuidePanel::showRevealed()
     const int room = m_scroll->viewport()->height();
     int value = std::min(std::max(bar->value(), bottom - room), top);
     if (const auto* focus = QApplication::focusWidget(); focus && m_revealed->isAncestorOf(focus)) {
-        const int where = focus->mapTo(m_content, QPoint()).y(); // who works further below is not taken away from there
+        const int where = focus->mapTo(m_content, QPoint()).y(); // keep the focused control visible
         value = std::max(std::min(value, where), where + focus->height() - room);
     }
     bar->setValue(value);

@@ -1,10 +1,10 @@
 #pragma once
 
-// The exercise's guide: a panel beside the work, never in its way. Steps tick themselves; the
-// current one shows its text, its questions, its checks with their expected time windows, hints
-// and the way out. Finished ones unfold again. It never takes the focus by itself.
+// The side panel that guides the student through an exercise. Steps complete automatically. The current step shows its
+// text, questions, checks with their time windows, hints and "Solve it". Finished steps can be expanded again. The
+// panel never takes the focus on its own.
 //
-// In the calm view it has one step at a time, and the others are a bar that stands over the work.
+// The calm view shows one step at a time, and lists the others in a StepBar above the workspace.
 
 #include "exercise/guide_view.h"
 #include "exercise/lab_command.h"
@@ -37,32 +37,32 @@ public:
     explicit GuidePanel(QWidget* parent = nullptr);
 
     void show(const lab::GuideView& guide);
-    /// What the linter says about what is written and not sent yet; nothing while there is no such thing.
+    /// Shows the lint findings for edits that have not been applied yet. Pass std::nullopt if there are no such edits.
     void showDraft(const std::optional<std::vector<lab::LintFinding>>& findings);
     void clear();
-    void showNothing(); ///< no lab runs and none is about to, and it says so
-    /// The exercise that comes after this one; empty: none, and no button.
+    void showNothing(); ///< clears the panel and reports that no lab is running
+    /// Sets the title of the next exercise. An empty title hides the "Next exercise" button.
     void setNext(const QString& title);
-    /// Little room: the finished steps are numbers in a row, beside the points, and the way to help does not scroll
-    /// away.
+    /// Switches to the layout for small windows. Finished steps become a row of numbers next to the score, and the help
+    /// buttons move to a fixed footer.
     void setSmall(bool isSmall);
-    /// One step at a time: the current one, or a finished one that is read.
+    /// Switches the calm view on or off. It shows a single step: the current one, or a finished one that is being read.
     void setCalm(bool isCalm);
-    /// For the calm view; somebody else puts it in its place.
+    /// Returns the step bar of the calm view. The caller places it in a layout.
     StepBar* steps() const { return m_steps; }
     StepCard* currentCard() const;
-    /// Puts the keyboard where the current step is worked on. False: there is nothing to work on.
+    /// Focuses the first control of the current step. Returns false if there is none.
     bool focusCurrent();
-    /// Asks whether the lab shall do the current step.
+    /// Asks the student to confirm that the lab should solve the current step.
     void askToSolve();
-    /// Below the slider of a step, from 0; the others show none.
+    /// Shows `text` below the slider of `step` (zero-based), and clears it for all other steps.
     void showSliderOutcome(int step, const QString& text);
-    /// The lab's time stands still until the student goes on.
+    /// Shows or hides the note that lab time is paused until the student continues.
     void setTimeWaits(bool waits);
 
 Q_SIGNALS:
     void hintWanted(int index);
-    void againWanted(); ///< the lab goes back to the beginning of the current step
+    void againWanted(); ///< rewind the lab to the start of the current step
     void solveWanted();
     void playWanted();
     void resetWanted();
@@ -71,18 +71,19 @@ Q_SIGNALS:
     void reportWanted();
     void recordingWanted();
     void exportWanted();
-    void forkWanted(int index); ///< something else to try, of GuideView::forks
+    void forkWanted(int index); ///< a "what if" variant was chosen; `index` is into GuideView::forks
     void sliderMoved(int step, int value);
-    void stepShown(int step); ///< in the calm view, from 0; the result is one more
-    void rebuilt(); ///< there are new controls
-    void stepRead(int step); ///< a finished one is shown, from 0; -1: the current one
-    void pictureWanted(); ///< the next step is worked on there
+    void stepShown(int step); ///< calm view only; zero-based, and the result page counts as an extra step
+    void rebuilt(); ///< the step cards and their controls were recreated
+    void stepRead(int step); ///< zero-based, or -1 when the current step is shown
+    void pictureWanted(); ///< the new step is done in the topology view
     void answered(const QString& questionId, const QString& value);
     void chartWanted(const QString& node, const QString& expression);
-    void placeWanted(const QString& node, const QString& file, int line); ///< of a choice, among what a node is given
-    /// A node that is away has to come back, or a cut link.
+    /// Requests that a location in a node's files or flags be shown.
+    void placeWanted(const QString& node, const QString& file, int line);
+    /// Requests a command that removes an obstacle, such as starting a stopped node or restoring a cut link.
     void cureWanted(const halab::lab::LabCommand& command);
-    void eventWanted(quint64 event); ///< somebody wants to see when this happened
+    void eventWanted(quint64 event); ///< show when this trace event happened
 
 protected:
     void resizeEvent(QResizeEvent* event) override;
@@ -109,17 +110,19 @@ private:
     void goOn();
     int shownStep() const;
     int reached() const;
-    /// The steps behind the student, once there is a first one. They are all done before there is a result.
+    /// Returns the number of completed steps. Only valid once the first step has begun. All steps can be complete
+    /// before the result is known.
     int passed() const { return m_current < 0 ? int(m_cards.size()) : m_current; }
     bool hasFoot() const { return m_isSmall || m_isCalm; }
 
-    QString m_structure; ///< lab and steps; a change rebuilds
+    QString m_structure; ///< the lab and step ids; the cards are rebuilt when it changes
+    /// Index of the current step. -1 if there is none, and -2 before the first update.
     int m_current = -2;
-    int m_kept = -1; ///< a finished step that stays open until something is done in the current one
-    int m_wanted = -1; ///< the step that the lab has brought back for the student
-    int m_read = -1; ///< in the calm view: a finished step that somebody wants to see again
+    int m_kept = -1; ///< a just-finished step that stays open until the student moves on, or -1
+    int m_wanted = -1; ///< the step at which the replay of a saved run will stop
+    int m_read = -1; ///< calm view: a finished step that the student reopened, or -1
     bool m_isSmall = false, m_isCalm = false;
-    bool m_isResuming = false, m_isFinished = false; ///< as the lab says
+    bool m_isResuming = false, m_isFinished = false; ///< copied from the last GuideView
     QList<StepCard*> m_cards;
     StepNumbers* m_numbers = nullptr;
     StepBar* m_steps = nullptr;
@@ -129,19 +132,19 @@ private:
     Notices* m_notices = nullptr;
     LastWindow* m_lastWindow = nullptr;
     FinishCard* m_finish = nullptr;
-    WrapLabel* m_translation = nullptr; ///< who has translated the exercise
+    WrapLabel* m_translation = nullptr;
     ProductionCard* m_production = nullptr;
-    QPointer<QWidget> m_revealed; ///< what has to stay in sight until somebody scrolls
+    QPointer<QWidget> m_revealed; ///< kept in view until the user scrolls
     bool m_isRevealing = false;
-    QWidget* m_head = nullptr; ///< the calm view has none
+    QWidget* m_head = nullptr; ///< hidden in the calm view
     QLabel* m_heading = nullptr;
-    QLabel* m_headScore = nullptr; ///< where there is little room
+    QLabel* m_headScore = nullptr; ///< only shown in the compact layout
     QWidget* m_scoreRow = nullptr;
     ScoreBar* m_scoreBar = nullptr;
     QLabel* m_score = nullptr;
-    QPushButton* m_next = nullptr; ///< in the calm view: from a finished step to the current one
-    WrapLabel* m_timeWaits = nullptr; ///< above it
-    bool m_isNextByMouse = false; ///< its last press
+    QPushButton* m_next = nullptr; ///< calm view: leads from a finished step towards the current one
+    WrapLabel* m_timeWaits = nullptr; ///< "The lab waits until you go on."
+    bool m_isNextByMouse = false;
     QWidget* m_foot = nullptr;
     HelpButtons* m_help = nullptr;
 };

@@ -1,5 +1,5 @@
-// The calm view of the guide: one step at a time, and the result at the end as if it were one more. What came of a step
-// stays until the student goes on, or makes a mistake in the next one.
+// The calm view of GuidePanel, which shows one step at a time and treats the result as an extra step. A finished step
+// stays on screen until the student continues or makes a mistake in the next step.
 
 #include "gui/kit/widgets/wrap_label.h"
 #include "gui/learn/guide/finish_card.h"
@@ -22,8 +22,8 @@ namespace halab::app {
 
 namespace {
 
-constexpr int calmMargin = 18; ///< of all that stands in the pane
-constexpr int frame = 2; ///< around a card, also where nothing of it is seen
+constexpr int calmMargin = 18; ///< side margin of the panel's content, in pixels
+constexpr int frame = 2; ///< takes up space even when it is invisible
 
 } // namespace
 
@@ -45,14 +45,14 @@ void GuidePanel::setCalm(bool isCalm)
         return;
     m_read = -1;
     if (m_isFinished)
-        m_kept = -1; // the other view has shown the result
+        m_kept = -1; // the full view has already shown the result
     for (auto* card : std::as_const(m_cards))
         card->setCalm(isCalm);
     const int beside = isCalm ? calmMargin - frame : 12;
     m_column->setContentsMargins(beside, isCalm ? 18 : 2, beside, 12);
     m_help->setSteady(isCalm);
     m_production->setFoldable(isCalm);
-    // The end stands above the step that led to it.
+    // The calm view puts the countdown and the result above the last step.
     int place = 0;
     for (QWidget* end : std::initializer_list<QWidget*>{m_lastWindow, m_finish}) {
         m_column->removeWidget(end);
@@ -62,7 +62,7 @@ void GuidePanel::setCalm(bool isCalm)
     arrangeFoot();
 }
 
-/// How far the lab is; the result is one more step.
+/// Returns the index of the current step, or the number of steps once the result is available.
 int GuidePanel::reached() const { return m_isFinished ? int(m_cards.size()) : m_current; }
 
 int GuidePanel::shownStep() const { return m_read >= 0 ? m_read : m_kept >= 0 ? m_kept : m_current; }
@@ -73,7 +73,7 @@ void GuidePanel::arrangeSteps()
         return arrangeOneStep();
     m_next->hide();
     m_finish->setVisible(m_isFinished);
-    m_help->setWaiting(m_isResuming || m_current < 0); // not for what the calm view waited for
+    m_help->setWaiting(m_isResuming || m_current < 0); // overrides what the calm view has set
     m_numbers->arrange(m_isSmall);
 }
 
@@ -81,7 +81,7 @@ void GuidePanel::arrangeOneStep()
 {
     m_numbers->hide();
     if (m_isResuming || (m_current >= 0 && m_kept >= m_current))
-        m_kept = -1; // nobody reads what the lab plays, or what is to be done once more
+        m_kept = -1; // don't hold a step that is being replayed or retried
     const int shown = m_isResuming ? -1 : shownStep();
     for (int i = 0; i < int(m_cards.size()); ++i) {
         m_cards[i]->setOpen(i == shown && m_cards[i]->isDone());
@@ -94,7 +94,7 @@ void GuidePanel::arrangeOneStep()
     arrangeNext();
 }
 
-/// The buttons for who is stuck stay where they are, and wait meanwhile: they are about the current step.
+/// Also suspends the help buttons while a finished step is shown, because they apply to the current step.
 void GuidePanel::arrangeNext()
 {
     const bool isBack = m_read >= 0;
@@ -113,7 +113,8 @@ void GuidePanel::arrangeNext()
         focusWork();
 }
 
-/// The keyboard finds the first control of the step. For the mouse it would only make "Hint" look like the thing to do.
+/// Focuses the first control of the step. After a mouse click, it skips the help buttons, since a focused "Hint" would
+/// look like the expected action.
 void GuidePanel::focusWork()
 {
     auto* card = currentCard();
@@ -122,7 +123,7 @@ void GuidePanel::focusWork()
     else if (auto* control = card->firstControl()) {
         control->setFocus(Qt::OtherFocusReason);
         if (auto* number = qobject_cast<QAbstractSpinBox*>(control))
-            number->selectAll(); // what is typed replaces it
+            number->selectAll(); // so that typing replaces the value
     } else
         Q_EMIT pictureWanted();
 }
@@ -130,14 +131,14 @@ void GuidePanel::focusWork()
 void GuidePanel::read(int step)
 {
     m_read = step == m_current || step == m_kept ? -1 : step;
-    if (step > m_kept) // what was not read yet still waits behind an earlier one
+    if (step > m_kept) // reviewing an earlier step keeps the unread one held
         m_kept = -1;
     arrangeSteps();
     if (m_read >= 0)
         reveal(m_cards[m_read]);
 }
 
-/// To the next step that was not read yet: some pass by themselves while somebody reads.
+/// Shows the next unread step. Steps can complete on their own while the student is reading.
 void GuidePanel::goOn()
 {
     if (std::exchange(m_read, -1) < 0)

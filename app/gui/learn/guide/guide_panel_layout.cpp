@@ -1,4 +1,4 @@
-// The parts of the guide's pane around its steps.
+// Builds the score row, footer and scroll area of GuidePanel.
 
 #include "gui/kit/platform/frame.h"
 #include "gui/kit/theme/theme.h"
@@ -61,7 +61,7 @@ QWidget* GuidePanel::makeSteps()
     m_scroll->setWidgetResizable(true);
     m_scroll->setFrameShape(QFrame::NoFrame);
     m_scroll->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
-    m_scroll->setFocusPolicy(Qt::NoFocus); // its controls have the focus, and scroll it
+    m_scroll->setFocusPolicy(Qt::NoFocus); // focusing its controls scrolls it
     m_scroll->setAccessibleName(tr("Steps"));
     m_content = new QWidget;
     m_column = new QVBoxLayout(m_content);
@@ -90,7 +90,7 @@ QWidget* GuidePanel::makeSteps()
     m_column->addStretch(1);
     m_scroll->setWidget(m_content);
     auto* bar = m_scroll->verticalScrollBar();
-    connect(bar, &QScrollBar::actionTriggered, this, &GuidePanel::forgetRevealed); // by somebody, not by us
+    connect(bar, &QScrollBar::actionTriggered, this, &GuidePanel::forgetRevealed); // only emitted for user scrolling
     connect(bar, &QScrollBar::rangeChanged, this, &GuidePanel::revealSoon);
     return m_scroll;
 }

@@ -18,11 +18,11 @@ HelpButtons::HelpButtons(QWidget* parent)
     : QWidget(parent)
 {
     constexpr int gap = 6;
-    auto* row = new FlowLayout(this, gap, gap); // in a narrow guide the way out stands below
+    auto* row = new FlowLayout(this, gap, gap); // "Solve it" wraps to a new row in a narrow guide
     row->setLastAtEnd(true);
     m_hint = new QPushButton(tr("Hint"), this);
     m_hint->setObjectName(QStringLiteral("hint"));
-    m_again = new QPushButton(tr("Try this step again"), this); // the guide's sentences call it so
+    m_again = new QPushButton(tr("Try this step again"), this); // guide texts refer to this exact label
     m_again->setObjectName(QStringLiteral("again"));
     m_again->setToolTip(tr("Return the lab to the start of this step"));
     auto* out = new QWidget(this);
@@ -82,7 +82,7 @@ void HelpButtons::arrange()
     const auto next =
         std::ranges::find_if(m_step.hints, [&](const auto& hint) { return isLeft(hint) && hint.available; });
     const bool hasNext = next != m_step.hints.end();
-    // While it has the focus it stays: the next press of the key would otherwise meet its neighbour.
+    // Keep the hint button while it has the focus. Otherwise the next key press would activate its neighbour.
     const bool isHeld = m_hint->hasFocus();
     auto policy = m_hint->sizePolicy();
     policy.setRetainSizeWhenHidden(m_isSteady); // its neighbours keep their places in a step without hints
@@ -103,7 +103,7 @@ void HelpButtons::arrange()
     showPrice();
 }
 
-/// A price does not move what stands beside it.
+/// Returns the width of the hint button when it shows a cost. Reserving it stops the neighbours from moving.
 int HelpButtons::widthWithPrice()
 {
     constexpr int frame = 24;
@@ -114,10 +114,10 @@ int HelpButtons::widthWithPrice()
     return m_pricedWidth;
 }
 
-/// Only where there is room for it; the question says it again.
+/// Shows the cost only if there is space. The confirmation prompt repeats it anyway.
 void HelpButtons::showPrice()
 {
-    constexpr int roomFrom = 66; // letters
+    constexpr int roomFrom = 66;
     m_price->setVisible(!m_isSteady && !m_isSolving && !m_price->text().isEmpty() &&
         width() >= fontMetrics().averageCharWidth() * roomFrom);
 }

@@ -11,7 +11,7 @@ class QToolButton;
 
 namespace halab::app {
 
-/// "Hint", "Try this step again" and "Solve it": at the foot of the step, or of the guide where the steps scroll.
+/// The "Hint", "Try this step again" and "Solve it" buttons, shown in a step's card or in the guide's footer.
 class HelpButtons : public QWidget {
     Q_OBJECT
 
@@ -19,11 +19,12 @@ public:
     explicit HelpButtons(QWidget* parent = nullptr);
 
     void show(const lab::StepView& step, bool solving);
-    /// They keep their places and widths, whatever there is to help with.
+    /// Keeps the positions and widths of the buttons constant, regardless of the available hints.
     void setSteady(bool isSteady);
-    /// There is nothing to help with just now. What has the keyboard keeps it, and does nothing.
+    /// Disables the buttons temporarily. A focused button stays enabled to keep the focus, but ignores clicks.
     void setWaiting(bool isWaiting);
     void focusSolve();
+    /// Returns the first visible and enabled button, or nullptr.
     QWidget* firstControl() const;
 
 Q_SIGNALS:
@@ -41,7 +42,7 @@ private:
 
     lab::StepView m_step;
     bool m_isSolving = false, m_isSteady = false, m_isWaiting = false;
-    int m_pricedWidth = 0; ///< of the hint's button with a price, in m_pricedFont
+    int m_pricedWidth = 0; ///< result of hintWidthWithCost() for m_cachedHintFont
     QFont m_pricedFont;
     QPushButton* m_hint = nullptr;
     QPushButton* m_again = nullptr;

@@ -15,9 +15,9 @@ namespace halab::app {
 
 namespace {
 
-constexpr std::size_t findingsMax = 4; ///< the worst; the others are counted
+constexpr std::size_t findingsMax = 4; ///< the rest are only counted
 
-/// "prometheus-1, rules.yml, line 4"
+/// Formats a location such as "prometheus-1, rules.yml, line 4".
 QString whereText(const lab::LintFinding& finding)
 {
     const auto node = shownName(QString::fromStdString(finding.node));
@@ -79,7 +79,7 @@ void LintList::arrange()
     now.resize(now.size() - more);
     if (now != m_shown) {
         m_shown = std::move(now);
-        // A button with the focus would take it along: the rows that stay the same keep their widgets.
+        // Reuse the widgets of unchanged rows, because deleting a focused button would lose the focus.
         for (int i = m_column->count(); i > int(m_shown.size()); --i)
             delete m_column->itemAt(i - 1)->widget();
         for (int i = 0; i < int(m_shown.size()); ++i) {

@@ -1,7 +1,7 @@
 #pragma once
 
-// What the linter has against the nodes, below the check that asks it: the worst first, each with the way to its place.
-// While somebody types it is about what stands in the editors.
+// Lists the findings of a lint check below that check, most severe first, each with a link to its location. While the
+// student is editing, it shows the findings for the editors' contents.
 
 #include "exercise/guide_view.h"
 
@@ -23,11 +23,11 @@ public:
     explicit LintList(QWidget* parent = nullptr);
 
     void show(const lab::CheckView& check);
-    /// Of what is written and not sent; nothing while there is no such thing.
+    /// Shows the findings for edits that have not been applied yet. Pass std::nullopt if there are no such edits.
     void showDraft(const std::optional<std::vector<lab::LintFinding>>& findings);
 
 Q_SIGNALS:
-    void placeWanted(const QString& node, const QString& file, int line); ///< no file: the node's flags
+    void placeWanted(const QString& node, const QString& file, int line); ///< an empty `file` means the flags
 
 private:
     void arrange();

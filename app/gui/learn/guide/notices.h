@@ -15,7 +15,8 @@ namespace halab::app {
 class ScoreBar;
 class WrapLabel;
 
-/// What stands above the steps: what the lab waits for, and what keeps it from going on, with a button that cures it.
+/// The status area above the guide's steps. It shows what the lab is waiting for, and any obstacles with buttons to
+/// repair them.
 class Notices : public QWidget {
     Q_OBJECT
 
@@ -24,10 +25,10 @@ public:
     void show(const lab::GuideView& guide);
     void showStarting();
     void showNothing();
-    void showProblem(const QString& text); ///< instead of all else
+    void showProblem(const QString& text); ///< replaces all other notices
 
 Q_SIGNALS:
-    void obstacleAppeared(); ///< it says something new
+    void obstacleAppeared(); ///< there is a new obstacle or warning
     void cureWanted(const halab::lab::LabCommand& command);
 
 private:
@@ -41,10 +42,11 @@ private:
     QFrame* m_problem = nullptr;
     WrapLabel* m_problemText = nullptr;
     QVBoxLayout* m_cures = nullptr;
-    QString m_shownCures; ///< for which there are buttons
+    QString m_shownCures; ///< identifies the displayed buttons, to avoid rebuilding them
 };
 
-/// After the last step: the windows that are still open, in which one thing more would be one too many.
+/// Shown after the last step. Counts down the check windows that are still open, during which one extra event would
+/// fail a check.
 class LastWindow : public QFrame {
     Q_OBJECT
 

@@ -20,7 +20,7 @@ namespace halab::app {
 
 namespace {
 
-/// "6.7 s", "3".
+/// Formats a numeric answer or outcome, such as "6.7 s" or "3".
 QString valueText(const lab::QuestionView& question, const std::string& value)
 {
     const auto text = shownLine(Words::number(value));
@@ -53,7 +53,7 @@ bool hasForeseen(const lab::QuestionView& question)
         return false;
     if (!question.isTime)
         return question.answer == question.truth;
-    constexpr double about = 0.1, least = 1; // a tenth, or a second
+    constexpr double about = 0.1, least = 1;
     const double said = QString::fromStdString(question.answer).toDouble(),
                  truth = QString::fromStdString(question.truth).toDouble();
     return std::abs(said - truth) <= std::max(least, truth * about);
@@ -84,7 +84,7 @@ void PredictionView::addNumbers(const std::vector<lab::QuestionView>& questions,
     grid->setHorizontalSpacing(10);
     grid->setVerticalSpacing(3);
     grid->setColumnStretch(0, 1);
-    // The head may reach over the names: in a narrow guide they need the room beside the numbers.
+    // The header also spans the name column, so that it doesn't take width from the names in a narrow guide.
     grid->addWidget(label(byLab ? tr("lab's answer") : tr("your answer"), this, true), 0, 0, 1, 2, Qt::AlignRight);
     grid->addWidget(label(tr("result"), this, true), 0, 2, 1, 2, Qt::AlignRight);
     int row = 1;
@@ -150,7 +150,7 @@ QString PredictionAnswers::sentenceOf(const lab::QuestionView& question)
 {
     const bool isRight = question.answer == question.truth;
     if (!question.choices.empty()) {
-        const auto quotable = [&](const std::string& choice) { // no quotes within quotes
+        const auto quotable = [&](const std::string& choice) { // avoids nested quotation marks
             static const QRegularExpression quotes(
                 QStringLiteral("[“”„]|«\\s?|\\s?»"), QRegularExpression::UseUnicodePropertiesOption);
             return shownLine(question.shown(choice)).remove(quotes);

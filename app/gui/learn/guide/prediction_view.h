@@ -1,5 +1,7 @@
 #pragma once
 
+// Widgets that compare the student's predictions with what the lab measured.
+
 #include "exercise/guide_view.h"
 
 #include <QFrame>
@@ -8,12 +10,12 @@
 
 namespace halab::app {
 
-/// What was said before, beside what came: a row a question, and for a time the sum that explains it.
+/// Shows each prediction next to its outcome, one row per question. Durations also get a breakdown into their parts.
 class PredictionView : public QWidget {
     Q_OBJECT
 
 public:
-    /// `byLab`: the lab has answered, not the student.
+    /// `answeredByLab` is true if the lab solved the step instead of the student.
     PredictionView(const std::vector<lab::QuestionView>& questions, bool byLab, QWidget* parent = nullptr);
 
 Q_SIGNALS:
@@ -25,7 +27,7 @@ private:
     void addSum(const lab::QuestionView& question);
 };
 
-/// "You said 1. It was 2.", and why, in the step that shows the truth.
+/// Shows "You said 1. It was 2." with an explanation, in the step that reveals the outcome.
 class PredictionAnswers : public QFrame {
     Q_OBJECT
 
@@ -36,10 +38,10 @@ public:
 private:
     static QString sentenceOf(const lab::QuestionView& question);
 
-    QStringList m_shown; ///< each question, what is said to it, and the reason
+    QStringList m_shown; ///< the displayed questions, verdicts and explanations
 };
 
-/// Whether the answer was as good as right: exactly for a count or a choice, about for a time.
+/// Returns true if the answer matches the outcome: exactly for a count or choice, approximately for a duration.
 bool hasForeseen(const lab::QuestionView& question);
 
 } // namespace halab::app

@@ -16,7 +16,7 @@ namespace halab::app {
 
 namespace {
 
-constexpr int inside = 10; ///< below the words of the button that unfolds it
+constexpr int inside = 10; ///< aligns the content with the expand button
 
 } // namespace
 
@@ -116,7 +116,8 @@ void ProductionCard::fit()
     m_text->setText(
         m_low ? m_text->fontMetrics().elidedText(m_command, Qt::ElideRight, room) : withWholeNames(m_command));
     m_text->setToolTip(m_low ? m_command : QString());
-    m_text->setTextInteractionFlags(m_low ? Qt::NoTextInteraction : Qt::TextSelectableByMouse); // "Copy" has all of it
+    // use "Copy" for an elided command
+    m_text->setTextInteractionFlags(m_low ? Qt::NoTextInteraction : Qt::TextSelectableByMouse);
 }
 
 } // namespace halab::app

@@ -10,15 +10,16 @@ namespace halab::app {
 
 class WrapLabel;
 
-/// The current step as a command for a cluster of one's own. In the calm view it is a line that unfolds.
+/// The "In production" card, which shows the current step as a command for a real cluster. It is collapsible in the
+/// calm view.
 class ProductionCard : public QFrame {
     Q_OBJECT
 
 public:
     explicit ProductionCard(QWidget* parent = nullptr);
-    /// Without a command there is no card.
+    /// Shows `command`, or hides the card if it is empty.
     void show(const std::string& command);
-    /// A low window keeps its lines for the step: the command has one.
+    /// Elides the command to one line, to save space in a short window.
     void setLow(bool low);
     void setFoldable(bool isFoldable);
 
@@ -30,7 +31,7 @@ private:
     void fit();
 
     bool m_low = false, m_isFoldable = false;
-    QString m_command; ///< as it is to be pasted
+    QString m_command; ///< without elision or break hints, for the clipboard
     QToolButton* m_fold = nullptr;
     WrapLabel* m_title = nullptr;
     QToolButton* m_copy = nullptr;

@@ -19,7 +19,7 @@ namespace halab::app {
 
 namespace {
 
-/// As wide as its text where there is room; else the text loses its middle, and not the line at its end.
+/// A link to a file location. It elides the middle of its text if necessary, so that the line number stays visible.
 class PlaceButton final : public QToolButton {
 public:
     PlaceButton(const QString& place, QWidget* parent)
@@ -45,14 +45,14 @@ protected:
     }
 
 private:
-    /// Rounded up: with a part of a pixel less the text would lose its middle.
+    /// Adds a pixel, because rounding down would cause the text to be elided.
     int widthOf(const QString& text) const { return fontMetrics().horizontalAdvance(text) + 1; }
     int frameWidth() const { return QToolButton::sizeHint().width() - widthOf(text()); }
 
     QString m_place;
 };
 
-constexpr int messageIndent = 29; ///< below the text of a choice
+constexpr int messageIndent = 29; ///< aligns feedback with the text of a choice
 constexpr int messageBelow = 2;
 
 } // namespace
@@ -101,7 +101,7 @@ void QuestionBox::addChoices(const lab::QuestionView& question)
         button->setIsOneOfSeveral(question.wantsAll);
         group->addButton(button);
         connect(button, &ChoiceButton::clicked, this, [this, button, id = QString::fromStdString(question.id), text] {
-            button->setChecked(true); // what is said is said
+            button->setChecked(true); // an answer can't be withdrawn
             Q_EMIT answered(id, text);
         });
         m_column->addWidget(button);
@@ -113,7 +113,7 @@ void QuestionBox::addChoices(const lab::QuestionView& question)
     }
 }
 
-/// Below a choice: where it stands, and the way there.
+/// Adds a link below a choice to the configuration that the choice refers to.
 void QuestionBox::addPlace(const lab::PlaceView& place)
 {
     const auto node = QString::fromStdString(place.node), file = QString::fromStdString(place.file);
@@ -139,7 +139,7 @@ void QuestionBox::addNumber(const lab::QuestionView& question)
 {
     const auto ask = shownText(question.ask);
     auto* label = new WrapLabel(this);
-    label->setText(shownName(ask)); // it names a field: a & would mark a letter
+    label->setText(shownName(ask)); // & would mark a mnemonic in a buddy label
     auto* field = new NumberField(this);
     connect(field, &NumberField::entered, this, &QuestionBox::answerNumbers);
     field->setObjectName(QStringLiteral("number:") + QString::fromStdString(question.id));
@@ -168,18 +168,18 @@ void QuestionBox::addMessage()
     m_entries.back().message = message;
 }
 
-/// A choice is told at once that it was noted. What is asked below it stays in its place meanwhile.
+/// Reserves space for the feedback that follows each choice immediately, so that the questions below don't move.
 void QuestionBox::setPrediction()
 {
     m_isPrediction = true;
     const bool hasChoices = std::ranges::any_of(m_entries, [](const Entry& entry) { return !entry.number; });
     if (m_entries.size() < 2 || !hasChoices)
-        return; // all is answered at once, and the step is done
+        return; // a single submission finishes the step
     for (const auto& entry : m_entries) {
         auto policy = entry.message->sizePolicy();
         policy.setRetainSizeWhenHidden(true);
         entry.message->setSizePolicy(policy);
-        entry.message->ensurePolished(); // it has its font then
+        entry.message->ensurePolished(); // applies the font
         entry.message->setMinimumHeight(entry.message->fontMetrics().height() + messageBelow);
     }
 }
@@ -244,7 +244,7 @@ void QuestionBox::answerNumbers()
     for (const auto& entry : m_entries)
         if (entry.number)
             numbers.push_back(&entry);
-    // Enter in a field that is not the last goes on to the next.
+    // Enter moves to the next field, and only submits from the last one.
     for (std::size_t i = 0; i + 1 < numbers.size(); ++i) {
         if (numbers[i]->number->hasFocus()) {
             numbers[i + 1]->number->setFocus(Qt::TabFocusReason);

@@ -15,7 +15,7 @@ namespace halab::app {
 
 namespace {
 
-/// In letters: "after", "12.5 s".
+/// Column widths in multiples of the font size, enough for "after" or "12.5 s".
 constexpr double toldWidth = 3.2, afterWidth = 3.6, earnedWidth = 3.2;
 
 QString toldText(const lab::RoundView& round)
@@ -78,7 +78,7 @@ void RoundRow::resizeEvent(QResizeEvent* event)
     arrange();
 }
 
-/// Columns need a wide guide; else what they say stands below the name, which has all of the line in a small window.
+/// In a narrow guide, the count and delay move below the title. In a very narrow one, the points are hidden too.
 void RoundRow::arrange()
 {
     constexpr int lettersForColumns = 22;

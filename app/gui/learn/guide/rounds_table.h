@@ -1,6 +1,6 @@
 #pragma once
 
-// The rounds of a trial as a table that fills itself: what was missing, how often somebody was told, after how long.
+// A live table of a step's failure rounds: what failed, how many notifications were sent, and after what delay.
 
 #include "exercise/guide_view.h"
 
@@ -17,6 +17,7 @@ namespace halab::app {
 class RowMark;
 class WrapLabel;
 
+/// One row of a RoundsTable: a round, or the column headers.
 class RoundRow : public QWidget {
     Q_OBJECT
 
@@ -38,7 +39,7 @@ private:
     QLabel* m_told = nullptr;
     QLabel* m_after = nullptr;
     QLabel* m_points = nullptr;
-    WrapLabel* m_both = nullptr; ///< how often and after how long, where there is no room for columns
+    WrapLabel* m_both = nullptr; ///< count and delay in one line, when the row is too narrow for columns
     WrapLabel* m_text = nullptr;
 };
 

@@ -13,7 +13,7 @@
 
 namespace halab::app {
 
-/// Its text comes from a lab and may be long: it breaks into lines where the guide is narrow.
+/// A push button that wraps its text, for long labels that come from a lab.
 class SentenceButton : public QPushButton {
 public:
     SentenceButton(const QString& title, QWidget* parent)
@@ -53,12 +53,12 @@ protected:
     }
 
 private:
-    /// The style sheet's least height is that of one line, and counts for more than minimumSizeHint(). It comes back
-    /// with each change of the theme: at once, or when a hidden button is shown.
+    /// Overrides the style sheet's one-line minimum height, which takes precedence over minimumSizeHint(). A theme
+    /// change restores that height, either immediately or when a hidden button is next shown.
     void fit()
     {
         setMinimumHeight(std::max(Theme::target(0), textHeight() + 2 * above));
-        updateGeometry(); // also where the least height is the same: the layout remembers the hint for another width
+        updateGeometry(); // even if the height is unchanged: the layout has cached the hint for the old width
     }
 
     static constexpr int beside = 12, above = 7;

@@ -73,7 +73,7 @@ void SliderBox::showOutcome(const QString& text)
     m_slider->setAccessibleDescription(m_outcome->text());
 }
 
-/// Enter plays the value that it has. The wheel scrolls the guide, also over the slider.
+/// Enter and Space simulate the current value. The wheel scrolls the guide instead of moving the slider.
 bool SliderBox::eventFilter(QObject* watched, QEvent* event)
 {
     if (event->type() == QEvent::Wheel) {

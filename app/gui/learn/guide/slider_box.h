@@ -11,18 +11,18 @@ namespace halab::app {
 
 class WrapLabel;
 
-/// "Try it yourself", in a finished step: one setting, and what came of the value that was chosen last.
+/// The "Try it yourself" box of a finished step: a slider for one setting, and the simulated outcome of its value.
 class SliderBox : public QWidget {
     Q_OBJECT
 
 public:
     SliderBox(const lab::SliderView& slider, QWidget* parent);
 
-    /// Empty: no value is being tried.
+    /// Shows the outcome, or a default explanation if `text` is empty.
     void showOutcome(const QString& text);
 
 Q_SIGNALS:
-    void chosen(int value); ///< by its place
+    void chosen(int value); ///< an index into SliderView::values
 
 protected:
     bool eventFilter(QObject* watched, QEvent* event) override;

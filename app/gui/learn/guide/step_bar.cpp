@@ -14,7 +14,7 @@ namespace halab::app {
 
 namespace {
 
-// In letters.
+// In multiples of the font size.
 constexpr double segmentWide = 2.3, segmentNarrow = 1.2, segmentHigh = 1.9, barMost = 13;
 constexpr int segmentGap = 5;
 
@@ -50,7 +50,7 @@ void StepSegment::arrange()
 {
     const bool isDone = m_state == lab::StepState::Passed || m_state == lab::StepState::Skipped;
     setToolTip(isDone ? tr("%1\nClick to see it again").arg(accessibleName()) : accessibleName());
-    // The current one leads back from a finished one.
+    // The current step is clickable too, to return to it from a finished one.
     setEnabled(isDone || (m_state == lab::StepState::Current && !m_isShown));
     setCursor(isEnabled() ? Qt::PointingHandCursor : Qt::ArrowCursor);
     update();
@@ -145,7 +145,7 @@ void StepBar::show(const lab::GuideView& guide)
     showText();
 }
 
-/// The lab may be ahead of the student, who has not seen those steps and their points yet.
+/// Excludes the points of unread steps, because the lab may be ahead of the student.
 void StepBar::showText()
 {
     if (m_earned.isEmpty())

@@ -1,7 +1,7 @@
 #pragma once
 
-// The steps of an exercise in one line over the work: what is done, what is current, what comes. A finished step opens
-// again with what came of it.
+// A progress bar above the workspace with one segment per exercise step. Clicking a finished step shows it again with
+// its results.
 
 #include "exercise/guide_view.h"
 
@@ -19,9 +19,9 @@ class StepSegment : public QAbstractButton {
 
 public:
     explicit StepSegment(QWidget* parent);
-    /// `count`: of all, which share the room.
+    /// `number` is one-based. `count` is the total number of steps, which determines the segment's width.
     void show(int number, int count, const lab::StepView& step);
-    void setShown(bool isShown); ///< in the guide
+    void setShown(bool isShown); ///< marks this as the step that the guide displays
     QSize sizeHint() const override;
     QSize minimumSizeHint() const override { return sizeHint(); }
 
@@ -44,11 +44,11 @@ public:
     explicit StepBar(QWidget* parent = nullptr);
 
     void show(const lab::GuideView& guide);
-    /// The step that the guide shows, from 0; -1: none. `unread`: the first one that waits behind *Next step*; -1: none
-    /// does.
+    /// Highlights the step that the guide displays. `firstUnread` is the first step that the student hasn't advanced to
+    /// with "Next step". Both are zero-based, or -1 for none.
     void setShown(int step, int unread);
     void clear();
-    /// "Step 3 of 5 · 35 points"; goes first where there is little room.
+    /// Returns the label that reads "Step 3 of 5 · 35 points". It is the first thing to hide when space is short.
     QLabel* text() const { return m_text; }
 
 Q_SIGNALS:
@@ -57,9 +57,9 @@ Q_SIGNALS:
 private:
     void showText();
 
-    QList<int> m_earned; ///< by step
+    QList<int> m_earned;
     int m_score = 0, m_current = -1, m_shown = -1, m_unread = -1;
-    QString m_stage; ///< in the place of a step, after the last one
+    QString m_stage; ///< replaces "Step 3 of 5" after the last step
     QHBoxLayout* m_row;
     QList<StepSegment*> m_segments;
     QLabel* m_text;

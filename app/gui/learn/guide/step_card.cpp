@@ -31,18 +31,18 @@ namespace {
 
 constexpr int bodyRight = 14;
 
-/// It will come within a time of its own.
+/// Returns true if the check still expects an event within its time window.
 bool isAwaited(const lab::CheckView& check)
 {
     return check.questions.empty() && check.round.empty() && !check.isLasting && check.windowTo > Duration::zero() &&
         check.verdict != lab::Verdict::Pass;
 }
 
-/// It is something to see, and not an answer.
+/// Returns true if the check observes the cluster instead of grading an answer.
 bool isSeen(const lab::CheckView& check) { return check.questions.empty(); }
 
-/// What the answer to a prediction says is not said again by a check below it. In the calm view a time would be left
-/// there without its sentence, so it goes, too.
+/// Removes check texts and duration breakdowns that the prediction feedback already shows. The calm view also drops the
+/// elapsed time, which would be left without context.
 lab::StepView withoutReasons(lab::StepView step, bool isCalm)
 {
     for (const auto& prediction : step.predictions) {
@@ -78,7 +78,7 @@ StepCard::StepCard(int number, const lab::StepView& step, QWidget* parent)
     for (QWidget* widget :
         std::initializer_list<QWidget*>{m_title, makeHead(), m_text, makeCharts(step), m_asked, makePredicted()})
         column->addWidget(widget);
-    if (step.slider) { // above the checks, or a low window would hide it
+    if (step.slider) { // above the checks, so that it is visible in a short window
         m_slider = new SliderBox(*step.slider, this);
         column->addWidget(m_slider);
     }
@@ -188,7 +188,7 @@ void StepCard::makeWork(const lab::StepView& step)
     column->addWidget(m_follows);
     for (const auto& check : step.checks) {
         if (!check.questions.empty() || !check.round.empty())
-            continue; // the question itself says how it was answered, and a table how the rounds went
+            continue; // QuestionBox and RoundsTable show these checks
         auto* row = new CheckRow(m_work);
         m_checks[QString::fromStdString(check.id)] = row;
         column->addWidget(row);
@@ -219,7 +219,7 @@ void StepCard::makeWork(const lab::StepView& step)
     column->addWidget(m_help);
 }
 
-/// What stands below the title begins where the title does, in letters of any size.
+/// Aligns the content with the title text at the current font size.
 void StepCard::indent()
 {
     const int left = m_isCalm ? 0 : StepTitle::textLeft(), right = m_isCalm ? 0 : bodyRight;
@@ -227,7 +227,7 @@ void StepCard::indent()
     m_charts->layout()->setContentsMargins(left, 2, right, 3);
     m_asked->layout()->setContentsMargins(left, 2, right, 3);
     m_predicted->layout()->setContentsMargins(left, 6, right, 3);
-    m_work->layout()->setContentsMargins(left, 0, right, m_isCalm ? 0 : 6); // with a card's frame below it
+    m_work->layout()->setContentsMargins(left, 0, right, m_isCalm ? 0 : 6); // space above the card's frame
     m_record->setContentsMargins(left, 0, right, 0);
     if (m_slider)
         m_slider->setContentsMargins(left, 0, right, 0);
@@ -259,7 +259,8 @@ void StepCard::setTerms(const QSet<int>& terms)
     showText(m_step.text);
 }
 
-/// What of the card is there: of a step that waits the title, of a finished one what came of it, if it is open.
+/// Shows the parts for the step's state. An upcoming step shows only its title, and a finished one its summary if
+/// expanded.
 void StepCard::arrange()
 {
     const bool isCurrent = m_step.state == lab::StepState::Current, isOpen = isDone() && m_open;
@@ -272,7 +273,7 @@ void StepCard::arrange()
         m_headNumber->setText(tr("CHALLENGE"));
     m_title->setVisible(!m_isCalm);
     m_head->setVisible(m_isCalm);
-    m_text->setVisible(isCurrent || (m_isCalm && isOpen && !m_slider)); // a slider needs the room of the orders
+    m_text->setVisible(isCurrent || (m_isCalm && isOpen && !m_slider)); // a slider takes the space of the instructions
     m_expected->setVisible(m_isCalm && (isCurrent || isOpen) && std::ranges::any_of(m_step.checks, isSeen));
     m_answers->show(m_step.predictions);
     m_predicted->setVisible((isCurrent || isOpen) && !m_step.predictions.empty());
@@ -325,14 +326,14 @@ void StepCard::show(const lab::StepView& told, const lab::GuideView& guide)
     const bool isDone = step.state == lab::StepState::Passed || step.state == lab::StepState::Skipped;
     const auto* focus = QApplication::focusWidget();
     if (m_work->isVisible() && !isCurrent && (m_work->isAncestorOf(focus) || m_asked->isAncestorOf(focus))) {
-        // What had the focus goes away. The head of the same step is where one still is.
+        // The focused control is about to be hidden, so move the focus to this step's title.
         m_title->show(step, m_open);
         if (m_isCalm)
             Q_EMIT focusLeft();
         else
             m_title->setFocus(Qt::OtherFocusReason);
     }
-    // Names in braces become known on the way: "Start … again" turns into "Start prometheus-2 again".
+    // Placeholders resolve as the run progresses: "Start … again" becomes "Start prometheus-2 again".
     if (step.text != m_step.text)
         showText(step.text);
     m_title->show(step, m_open && isDone);
@@ -340,7 +341,7 @@ void StepCard::show(const lab::StepView& told, const lab::GuideView& guide)
     if (isCurrent) {
         m_play->setText(shownName(shownLine(step.play)));
         m_play->setVisible(!step.play.empty());
-        m_play->setEnabled(!guide.playing || m_play->hasFocus()); // what has the focus keeps it
+        m_play->setEnabled(!guide.playing || m_play->hasFocus()); // disabling it would drop the focus
         for (const auto& check : step.checks) {
             if (auto* row = m_checks.value(QString::fromStdString(check.id)))
                 row->show(check);

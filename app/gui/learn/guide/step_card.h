@@ -26,7 +26,8 @@ class StepTitle;
 class TermLabel;
 class WrapLabel;
 
-/// One step: a line while it waits, a card while it is worked on, and a line that unfolds when it is done.
+/// One step in the guide. It is a title row before the step starts, a full card while it is current, and an expandable
+/// row once it is done.
 class StepCard : public QFrame {
     Q_OBJECT
 
@@ -34,33 +35,34 @@ public:
     StepCard(int number, const lab::StepView& step, QWidget* parent = nullptr);
 
     void show(const lab::StepView& told, const lab::GuideView& guide);
-    /// What the linter says about what is written in the editors; nothing while the nodes have the same.
+    /// Shows the lint findings for edits that have not been applied yet. Pass std::nullopt if there are no such edits.
     void showDraft(const std::optional<std::vector<lab::LintFinding>>& findings);
-    /// The terms of the glossary that no step before this one has used.
+    /// Sets the glossary terms to link, which are those that no earlier step uses.
     void setTerms(const QSet<int>& terms);
-    /// Unfolds what is done, or folds it.
+    /// Expands or collapses a finished step.
     void setOpen(bool open);
     bool isOpen() const { return m_open; }
     bool isDone() const;
-    /// The calm look: no frame and no line for itself, because it stands alone.
+    /// Styles the card for the calm (one step at a time) view: no frame, and a heading instead of the title row.
     void setCalm(bool isCalm);
     StepTitle* title() const { return m_title; }
-    SliderBox* slider() const { return m_slider; } ///< null: the step has none
+    SliderBox* slider() const { return m_slider; } ///< nullptr if the step has no slider
     StepHelp* help() const { return m_help; }
-    /// The first control of the card that the keyboard can reach: where F6 leads.
+    /// Returns the control that F6 should focus, or nullptr if there is none.
     QWidget* firstControl() const;
 
 Q_SIGNALS:
     void hintWanted(int index);
     void solveWanted();
-    void playWanted(); ///< what the step offers as a button
+    void playWanted(); ///< the step's action button was clicked
     void answered(const QString& questionId, const QString& value);
-    void placeWanted(const QString& node, const QString& file, int line); ///< of a choice, among what a node is given
+    /// Requests that a location in a node's files or flags be shown.
+    void placeWanted(const QString& node, const QString& file, int line);
     void chartWanted(const QString& node, const QString& expression);
     void eventWanted(quint64 event);
     void unfolded(bool open);
-    void revealWanted(QWidget* part); ///< it is new and has to be seen
-    void focusLeft(); ///< what had the keyboard goes, and in the calm look there is no other place for it here
+    void revealWanted(QWidget* part); ///< `widget` has just appeared
+    void focusLeft(); ///< calm view only: the focused control is about to be hidden, so the owner must move the focus
 
 private:
     void makeAsked(const lab::StepView& step);
@@ -77,28 +79,28 @@ private:
     int m_number;
     bool m_open = false, m_isCalm = false;
     StepTitle* m_title = nullptr;
-    QWidget* m_head = nullptr; ///< in the calm look, in the place of the title
+    QWidget* m_head = nullptr; ///< replaces m_title in the calm view
     QLabel* m_headNumber = nullptr;
     WrapLabel* m_headTitle = nullptr;
-    QWidget* m_predicted = nullptr; ///< holds m_answers
+    QWidget* m_predicted = nullptr; ///< contains m_predictionFeedback
     PredictionAnswers* m_answers = nullptr;
-    QWidget* m_expected = nullptr; ///< "What you should see", in the calm look
-    QWidget* m_asked = nullptr; ///< of the current step: what to press and to answer
-    QWidget* m_work = nullptr; ///< of the current step: what comes of it
+    QWidget* m_expected = nullptr; ///< "What you should see"; calm view only
+    QWidget* m_asked = nullptr; ///< action button and questions; current step only
+    QWidget* m_work = nullptr; ///< checks, rounds and help; current step only
     TermLabel* m_text = nullptr;
-    QSet<int> m_terms; ///< that its text explains
-    QWidget* m_charts = nullptr; ///< a button for each; they stay when the step is done
+    QSet<int> m_terms; ///< glossary terms linked in m_text
+    QWidget* m_charts = nullptr; ///< remain available after the step is done
     QPushButton* m_play = nullptr;
     QuestionBox* m_questions = nullptr;
-    QWidget* m_follows = nullptr; ///< the head of the checks' times
+    QWidget* m_follows = nullptr; ///< "What happens next … within"
     QMap<QString, CheckRow*> m_checks;
-    QMap<QString, LintList*> m_findings; ///< by check
-    RoundsTable* m_rounds = nullptr; ///< in the place of the checks, where the step has some
-    WrapLabel* m_moves = nullptr; ///< of a challenge
+    QMap<QString, LintList*> m_findings; ///< by check id
+    RoundsTable* m_rounds = nullptr; ///< replaces the checks that belong to rounds; nullptr without rounds
+    WrapLabel* m_moves = nullptr; ///< the moves made in a challenge
     WrapLabel* m_again = nullptr;
     StepHelp* m_help = nullptr;
-    StepRecord* m_record = nullptr; ///< of a finished one
-    SliderBox* m_slider = nullptr; ///< likewise
+    StepRecord* m_record = nullptr; ///< shown once the step is done
+    SliderBox* m_slider = nullptr; ///< shown once the step is done
 };
 
 } // namespace halab::app

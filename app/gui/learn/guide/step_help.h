@@ -12,26 +12,27 @@ namespace halab::app {
 class HelpButtons;
 class WrapLabel;
 
-/// The foot of the current step: hints, each with its price, and the way out, which asks before it is taken.
+/// The help area of the current step: the revealed hints, the help buttons, and the confirmation for "Solve it".
 class StepHelp : public QWidget {
     Q_OBJECT
 
 public:
     explicit StepHelp(QWidget* parent = nullptr);
-    /// `solving`: the lab does the step now. `problem`: why it could not.
+    /// `solving` is true while the lab solves the step. `solveError` explains why it failed to, or is empty.
     void show(const lab::StepView& step, bool solving, const QString& problem);
-    /// The buttons stand elsewhere, where they do not scroll away.
+    /// Hides this widget's buttons while the guide shows them in its fixed footer.
     void setButtonsAside(bool aside);
-    /// Asks whether the lab shall do the step.
+    /// Asks the student to confirm that the lab should solve the step.
     void ask();
+    /// Returns the button that should get the keyboard focus, or nullptr.
     QWidget* firstControl() const;
 
 Q_SIGNALS:
     void hintWanted(int index);
     void againWanted();
     void solveWanted();
-    void appeared(QWidget* part); ///< a question or a hint stands there now
-    void declined(); ///< the focus goes back to who asked
+    void appeared(QWidget* part); ///< a hint or the confirmation has just been shown
+    void declined(); ///< the confirmation closed while focused, so the footer should take the focus back
 
 private:
     void showHints(const lab::StepView& step);
@@ -42,8 +43,8 @@ private:
 
     lab::StepView m_step;
     bool m_isAside = false;
-    int m_hintsShown = -1; ///< -1: nothing has been shown yet
-    std::string m_hintText; ///< of those that are shown
+    int m_hintsShown = -1; ///< -1 before the first update
+    std::string m_hintText; ///< all revealed hints, joined
     QFrame* m_hintBox = nullptr;
     WrapLabel* m_hints = nullptr;
     WrapLabel* m_state = nullptr;

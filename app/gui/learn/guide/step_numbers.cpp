@@ -13,7 +13,7 @@ namespace halab::app {
 
 namespace {
 
-constexpr double numberSide = 2; // letters
+constexpr double numberSide = 2; // in multiples of the font size
 constexpr int numberGap = 4;
 
 } // namespace
@@ -98,7 +98,7 @@ void StepNumbers::arrange(bool isSmall)
         number->setVisible(isNumber);
         isNeeded = isNeeded || isNumber;
         auto* focus = QApplication::focusWidget();
-        if (!isCard && focus && card->isAncestorOf(focus)) { // what is hidden would give the focus to who is next
+        if (!isCard && focus && card->isAncestorOf(focus)) { // hiding the card would pass the focus to the next widget
             setVisible(true);
             number->setFocus(Qt::OtherFocusReason);
         }

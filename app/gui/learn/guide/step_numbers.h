@@ -1,6 +1,7 @@
 #pragma once
 
-// In a small window the finished steps are numbers in a row; each opens its step above the current one.
+// In a small window, finished steps collapse into a row of numbered buttons. Each button expands its step above the
+// current one.
 
 #include <QAbstractButton>
 #include <QWidget>
@@ -9,13 +10,13 @@ namespace halab::app {
 
 class StepCard;
 
-/// A finished step as its number.
+/// A round, numbered button that represents a finished step.
 class StepNumber : public QAbstractButton {
     Q_OBJECT
 
 public:
     StepNumber(int number, QWidget* parent);
-    /// `name`: of the step's title, for who cannot see it.
+    /// `title` becomes the tooltip, and `name` the accessible name.
     void show(const QString& title, const QString& name, bool isOpen);
     QSize sizeHint() const override;
     QSize minimumSizeHint() const override { return sizeHint(); }
@@ -34,9 +35,9 @@ class StepNumbers : public QWidget {
 public:
     explicit StepNumbers(QWidget* parent = nullptr);
 
-    /// The steps of another exercise.
+    /// Recreates the buttons for the steps of a new exercise.
     void begin(const QList<StepCard*>& cards);
-    /// Shows each finished step either as its card or as its number. `isSmall`: there is no room for their titles.
+    /// Shows finished steps as numbered buttons if `isCompact` is true, and as cards otherwise.
     void arrange(bool isSmall);
 
 private:

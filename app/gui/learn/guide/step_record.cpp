@@ -15,6 +15,7 @@ namespace halab::app {
 
 namespace {
 
+/// Returns a string that changes whenever the step's summary needs to be rebuilt.
 std::string everythingIn(const lab::StepView& step)
 {
     std::string out = step.kind + (step.solved ? "solved" : "") + (step.isReplayed ? "replayed" : "");
@@ -30,7 +31,7 @@ std::string everythingIn(const lab::StepView& step)
     return out;
 }
 
-/// Its answer is shown with what came of it, not as a check that was passed.
+/// Returns true if the answer is shown next to its outcome instead of as a passed check.
 bool isPrediction(const lab::StepView& step, const lab::QuestionView& question)
 {
     return step.kind == "predict" || question.isTime || !question.truth.empty();
@@ -132,7 +133,7 @@ void StepRecord::addChecks(const lab::StepView& step)
         auto shown = check;
         shown.running = false;
         if (!check.questions.empty())
-            shown.elapsed = {}; // nobody answers for time
+            shown.elapsed = {}; // answers aren't timed
         if (!check.questions.empty() && !check.questions.front().answer.empty())
             shown.text = "“" + check.questions.front().shown(check.questions.front().answer) + "”\n" + check.text;
         row->show(shown);

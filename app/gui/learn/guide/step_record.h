@@ -8,8 +8,8 @@ class QVBoxLayout;
 
 namespace halab::app {
 
-/// What a finished step has to tell: what was said before beside what came, its checks with their times and
-/// explanations, and what the lab did. What went wrong on the way holds no longer; only the report has it.
+/// Summarizes a finished step: predictions and outcomes, checks with their times and explanations, and the commands run
+/// if the lab solved it. Earlier mistakes no longer apply, so only the report lists them.
 class StepRecord : public QWidget {
     Q_OBJECT
 
@@ -28,7 +28,7 @@ private:
 
     QVBoxLayout* m_column = nullptr;
     bool m_isCalm = false;
-    QString m_shown; ///< everything in it, as one text: it is built anew only when that changes
+    QString m_shown; ///< the child widgets are only rebuilt when this changes
 };
 
 } // namespace halab::app

@@ -15,7 +15,7 @@ namespace halab::app {
 
 namespace {
 
-// In letters, so that they follow the size of the text.
+// The round badge with the step's number scales with the font size.
 int markLeft() { return Theme::letter(); }
 int markSide() { return qRound(1.7 * Theme::letter()); }
 constexpr int titleRight = 12, chevronSide = 12, titleGap = 7;
@@ -33,7 +33,7 @@ int longestWord(const QString& text)
     return longest;
 }
 
-/// "10 of 10"; of a step that has not begun only what it is worth.
+/// Returns "10 of 10", or only the maximum if the step hasn't started.
 QString pointsText(const lab::StepView& step)
 {
     if (step.points == 0)
@@ -64,7 +64,7 @@ StepTitle::StepTitle(int number, QWidget* parent)
 {
     setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Fixed);
     setFocusPolicy(Qt::StrongFocus);
-    setEnabled(false); // until there is something to unfold
+    setEnabled(false); // until the step is done
     connect(this, &QAbstractButton::clicked, this, [this] {
         if (isDone())
             Q_EMIT openWanted(!m_open);

@@ -6,13 +6,13 @@
 
 namespace halab::app {
 
-/// The head of a step: its number or a tick, its title, its points. That of a finished step is a button that unfolds
-/// it.
+/// The title row of a step: its number or a check mark, its title and its points. Once the step is done, the row is a
+/// button that expands it.
 class StepTitle : public QAbstractButton {
     Q_OBJECT
 
 public:
-    static int textLeft(); ///< where the title begins, and all below it
+    static int textLeft(); ///< x position of the title and of the content below it
 
     StepTitle(int number, QWidget* parent);
     void show(const lab::StepView& step, bool isOpen);
@@ -30,9 +30,9 @@ protected:
 
 private:
     QRect titleRect(int width) const;
-    int lineWidth(int width) const; ///< for the title and the points
+    int lineWidth(int width) const; ///< width available for the title and the points
     int pointsWidth() const;
-    /// Beside the title they would leave too little room for one of its words.
+    /// Returns true if the points must move below the title, because its longest word wouldn't fit next to them.
     bool hasPointsBelow(int width) const;
     void paintMark(QPainter& painter, const QRectF& box) const;
     bool isDone() const { return m_state == lab::StepState::Passed || m_state == lab::StepState::Skipped; }
@@ -43,7 +43,7 @@ private:
     bool m_open = false;
 };
 
-/// "Step 2, Stop one Prometheus, done, 20 of 20 points": for who hears it, and for a tool tip.
+/// Describes a step for screen readers and tooltips: "Step 2, Stop one Prometheus, done, 20 of 20 points".
 QString stepTold(int number, const lab::StepView& step);
 
 } // namespace halab::app

@@ -19,8 +19,8 @@ namespace {
 
 constexpr int barHeight = 18;
 constexpr qreal barRadius = 5;
-constexpr qreal thinPart = 24; ///< a thinner one has its colour undiluted, to be seen
-constexpr double farthest = 2; ///< times the sum: what was said beyond it stands at the end
+constexpr qreal thinPart = 24; ///< parts up to this width are drawn in full colour, to stay visible
+constexpr double farthest = 2; ///< a prediction above this multiple of the total is marked at the right edge
 
 QFont smallFont(QFont::Weight weight = QFont::Normal) { return Theme::font(0.86, weight); }
 

@@ -9,7 +9,7 @@
 
 namespace halab::app {
 
-/// A measured time as the sum of what it was spent on, with a mark at what somebody had said.
+/// A stacked bar that splits a measured duration into its parts, with a marker at the student's prediction.
 class SumBar : public QWidget {
     Q_OBJECT
 
@@ -21,7 +21,7 @@ public:
     QSize minimumSizeHint() const override;
 
 Q_SIGNALS:
-    void eventWanted(quint64 event); ///< at which a part ended
+    void eventWanted(quint64 event); ///< the event that ended the clicked part
 
 protected:
     void paintEvent(QPaintEvent* event) override;
@@ -31,20 +31,20 @@ protected:
 
 private:
     QRectF partRect(std::size_t index) const;
-    int partAt(const QPoint& place) const; ///< -1: none
-    double scale() const; ///< pixels a second
+    int partAt(const QPoint& place) const; ///< -1 if there is none
+    double scale() const;
     QString partText(std::size_t index) const;
     bool hasRoom(std::size_t index) const;
-    QString below() const; ///< the names that have no room in the bar
+    QString below() const; ///< labels that don't fit in the bar, drawn below it
     int lineHeight() const;
 
     std::vector<lab::SumPart> m_parts;
     std::optional<double> m_said;
 };
 
-/// "0.5 + 4.0 + 2.0 = 6.5 s".
+/// Formats the parts as "0.5 + 4.0 + 2.0 = 6.5 s".
 QString sumText(const std::vector<lab::SumPart>& parts);
-/// "0.5 scrape + 4.0 for + 2.0 group wait".
+/// Formats the parts as "0.5 scrape + 4.0 for + 2.0 group wait".
 QString namedSum(const std::vector<lab::SumPart>& parts);
 
 } // namespace halab::app

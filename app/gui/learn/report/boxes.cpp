@@ -14,11 +14,12 @@ namespace boxes_detail {
 
 constexpr qsizetype linesMax = 8;
 
+/// The translation context for this file.
 struct BoxesText {
     Q_DECLARE_TR_FUNCTIONS(Boxes)
 };
 
-/// Then it asks again: the font may have only some of them.
+/// Lets the user add a font and then checks again, because it may cover only some of the characters.
 void addFont(QWidget* parent, const QList<Certificate>& certificates, const std::function<void()>& save)
 {
     const auto take = [=](const QString& path) {

@@ -1,6 +1,6 @@
 #pragma once
 
-// Before a paper is written: which of its characters would be boxes, and what helps.
+// Warns the user before certificates are saved if they contain characters that no font can print.
 
 #include "gui/learn/report/certificate.h"
 
@@ -10,10 +10,11 @@ class QWidget;
 
 namespace halab::app {
 
-/// A line for each name with such characters, one for the course and one for the exercises. Empty: there are none.
+/// Lists the unprintable characters, with one line per affected student name, one for the course name and one for the
+/// exercises. Returns an empty list if everything can be printed.
 QStringList boxesOn(const QList<Certificate>& certificates);
 
-/// Calls `save` if there are none. Else it asks first, and offers to add a font from a file.
+/// Calls `save` if everything can be printed. Otherwise asks first, and offers to add a font file.
 void askAboutBoxes(QWidget* parent, const QList<Certificate>& certificates, const std::function<void()>& save);
 
 } // namespace halab::app

@@ -17,7 +17,7 @@ namespace halab::app {
 
 namespace {
 
-// Millimetres of A4.
+// The A4 layout, in millimetres.
 constexpr qreal pageWide = 210, pageEdge = 22, textWide = pageWide - 2 * pageEdge, footAt = 270, columnGap = 10;
 
 class CertificatePage {
@@ -44,18 +44,20 @@ public:
 
 private:
     static constexpr qreal mmAnInch = 25.4, pointsAnInch = 72;
-    static constexpr qreal listScale = 0.85, readableScale = 0.62, scaleStep = 0.04; ///< of letters of 10 points
+    /// Font scale factors, relative to 10 points: the default for lists, the smallest legible one, and the step for
+    /// shrinking.
+    static constexpr qreal listScale = 0.85, readableScale = 0.62, scaleStep = 0.04;
 
-    /// Letters in millimetres, as everything else here.
+    /// Returns a font whose pixel size is in hundredths of a millimetre, as text() expects.
     static QFont letters(qreal points, QFont::Weight weight = QFont::Normal)
     {
-        constexpr int fine = 100; // fonts have whole pixels
+        constexpr int fine = 100; // pixel sizes must be integers
         auto font = paperFont(points, weight);
         font.setPixelSize(qRound(points * mmAnInch / pointsAnInch * fine));
         return font;
     }
 
-    /// Returns its height; without `isDrawn` nothing else happens.
+    /// Draws wrapped text and returns its height. Only measures if `shouldPaint` is false.
     qreal text(const QPointF& at, qreal width, const QString& words, QFont font, const QColor& color,
         bool isDrawn = true, Qt::Alignment align = Qt::AlignLeft)
     {
@@ -78,7 +80,7 @@ private:
         return height;
     }
 
-    /// Two Prometheus servers, two Alertmanagers and a receiver: what it is about.
+    /// Draws a tiny cluster of two Prometheus servers, two Alertmanagers and a receiver.
     void drawSign(const QPointF& at)
     {
         const std::array nodes{
@@ -95,7 +97,7 @@ private:
         }
     }
 
-    /// Returns where it ends.
+    /// Returns the y position below the header.
     qreal drawHead()
     {
         const auto& ink = m_paper.ink;
@@ -114,7 +116,7 @@ private:
         return y + 7;
     }
 
-    /// Returns where it begins.
+    /// Returns the y position at which the footer starts.
     qreal drawFoot()
     {
         const auto about = tr("In each exercise, the student works on a running cluster of Prometheus and Alertmanager "
@@ -129,7 +131,7 @@ private:
         return lineAt - 14;
     }
 
-    /// Title, points, and a tick for each thing learned.
+    /// Draws an exercise's title, points and outcomes, and returns their height.
     qreal drawExercise(const QPointF& at, qreal width, qreal scale, const Certificate::Exercise& exercise, bool isDrawn)
     {
         const auto points = tr("%1 points").arg(exercise.points);
@@ -149,7 +151,7 @@ private:
         return y + (m_showsSkills ? 3.6 : 1.6) * scale;
     }
 
-    /// In one column or two; returns the height of the longer one.
+    /// Draws the passed exercises in one or two columns, and returns the height of the taller column.
     qreal drawColumns(qreal top, int columns, qreal scale, bool isDrawn)
     {
         const qreal width = (textWide - columnGap * (columns - 1)) / columns;
@@ -175,7 +177,7 @@ private:
         return highest;
     }
 
-    /// As large as there is room for.
+    /// Draws the exercises at the largest scale that fits between `top` and `end`.
     void drawExercises(qreal top, qreal end)
     {
         constexpr int oneColumnMax = 4;
@@ -197,12 +199,12 @@ private:
         text({pageEdge, top}, textWide, words, letters(9.5, QFont::DemiBold), m_paper.muted);
     }
 
-    /// In two columns, on as many pages as they need.
+    /// Draws the skills in two columns, on as many extra pages as needed.
     void drawSkillPages()
     {
         constexpr qreal headAt = 16, top = 24, end = 284, width = (textWide - columnGap) / 2;
         m_showsSkills = true;
-        qreal scale = listScale; // smaller only if one page is enough then
+        qreal scale = listScale; // shrink only if that makes everything fit on one page
         while (scale >= readableScale && top + drawColumns(top, 2, scale, false) > end)
             scale -= scaleStep / 2;
         scale = scale < readableScale ? listScale : scale;
@@ -221,7 +223,7 @@ private:
         }
     }
 
-    /// What was begun and not passed, in a sentence above the foot. Returns its height.
+    /// Draws the "Also worked on" sentence above the footer, and returns its height.
     qreal drawOthers(qreal end)
     {
         QStringList others;
@@ -240,7 +242,7 @@ private:
     QPainter m_painter;
     const Certificate& m_certificate;
     const Paper m_paper;
-    bool m_showsSkills = true; ///< below each exercise
+    bool m_showsSkills = true; ///< list the outcomes below each exercise
 };
 
 } // namespace

@@ -8,31 +8,31 @@
 
 namespace halab::app {
 
-/// What somebody has done in a course and can do now: a paper to give to others.
+/// The contents of a course certificate: the exercises that a student did and the skills gained.
 struct Certificate {
     struct Exercise {
         QString title;
         int points = 0;
-        bool isPassed = false; ///< only then its outcomes are told
+        bool isPassed = false; ///< outcomes are only listed if passed
         QStringList outcomes = {};
     };
 
+    /// The student's name.
     QString name;
-    QString course; ///< empty: that of HA Lab
-    QDate from, to; ///< days of the course; the same for one day
+    QString course; ///< empty for defaultCourseTitle()
+    QDate from, to; ///< first and last day of the course; equal for a one-day course
     QList<Exercise> exercises;
-    bool isSigned = false; ///< there is a teacher, who signs it
-    int seat = 0; ///< in her class: she knows the student by it, also where the name shows as boxes
+    bool isSigned = false; ///< for the teacher to sign
+    int seat = 0; ///< the student's seat in the class, or 0; identifies the student even if the name can't be rendered
 
     int passed() const;
 };
 
-/// A page of A4. Skills that would be too small to read there stand on further pages.
+/// Renders the certificate as an A4 PDF. The skills move to extra pages if they don't fit legibly on the first.
 QByteArray certificatePdf(const Certificate& certificate);
 
-/// What the course is called where nobody has named it.
 QString usualCourse();
-/// "21 December 2026", or "21 – 22 December 2026".
+/// Formats the dates as "21 December 2026" or "21 December 2026 – 22 December 2026".
 QString courseDays(const QDate& from, const QDate& to);
 
 } // namespace halab::app

@@ -46,7 +46,7 @@ public:
     }
 
 private:
-    /// All texts stay texts.
+    /// Returns an HTML element that contains `text`, escaped.
     static QString tagged(const char* tag, const char* attributes, const QString& text)
     {
         return QStringLiteral("<%1 %2>%3</%1>\n")

@@ -8,17 +8,17 @@
 
 namespace halab::app {
 
-/// What a class has done, for whoever has sent it.
+/// The contents of a report on a class's results, for whoever commissioned the training.
 struct ClassReport {
     struct Exercise {
         QString title;
-        int worked = 0, passed = 0; ///< students
-        int points = 0; ///< on average, of those who worked on it
+        int worked = 0, passed = 0; ///< numbers of students
+        int points = 0; ///< among the students who attempted it
         QStringList outcomes = {};
     };
     struct Student {
         QString name;
-        int passed = 0; ///< exercises
+        int passed = 0;
         int points = 0, minutes = 0;
     };
 

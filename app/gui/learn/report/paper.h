@@ -1,5 +1,7 @@
 #pragma once
 
+// Colours, fonts and page setup shared by all PDF documents.
+
 #include <QColor>
 #include <QFont>
 
@@ -7,27 +9,28 @@ class QPdfWriter;
 
 namespace halab::app {
 
-/// Ink for paper, whatever the window looks like.
+/// The colours for printed documents, independent of the theme.
 struct Paper {
     QColor ink{0x1b, 0x24, 0x30}, muted{0x5b, 0x67, 0x76}, accent{0x06, 0x41, 0x71}, line{0xdd, 0xe3, 0xea};
     QColor ok{0x04, 0x7d, 0x4c}, notification{0xaa, 0x35, 0xbf};
 };
 
-/// The window's letters in a size of their own. Without the font's fine forms: a colon between digits would be a sign
-/// without a name, and missing in a text that is copied from the page.
+/// Returns the UI font at the given size, with text shaping disabled. Shaping would replace a colon between digits with
+/// a glyph that has no Unicode mapping, so it would be missing from text copied out of the PDF.
 QFont paperFont(qreal points, QFont::Weight weight = QFont::Normal);
 
-/// Whether a text has letters that are wrong without those forms: they join, stand on others, or run to the left.
+/// Returns true if `text` may render incorrectly without shaping, as joining scripts, combining marks and right-to-left
+/// text do.
 bool needsShaping(const QString& text);
-/// A name that runs to the left keeps its order in a sentence, and leaves the words beside it where they are.
+/// Wraps a right-to-left name in Unicode isolates, so that it doesn't reorder the surrounding sentence.
 QString inOwnDirection(const QString& name);
 
-/// The characters of a text that no font can print, as codes. Empty: there are none.
+/// Returns the code points in `text` that no font can print ("U+738B …"), or an empty string.
 QString boxesOnPaper(const QString& text);
-/// For characters that the others lack, until the program ends. Returns why not, or nothing.
+/// Adds a fallback font for the rest of the process. Returns an error message, or an empty string on success.
 QString addPaperFont(const QString& path);
 
-/// A4, sharp, and with its title where programs show it.
+/// Sets the A4 page size, the resolution and the document metadata.
 void beginPaper(QPdfWriter& writer, const QString& title);
 
 } // namespace halab::app

@@ -21,7 +21,7 @@ namespace {
 constexpr qreal textPoints = 10;
 constexpr QMarginsF marginsMm{20, 18, 20, 20};
 
-/// What QTextDocument knows of styles.
+/// Limited to the CSS subset that QTextDocument supports.
 constexpr char paperLook[] = R"css(
 h1 { font-size: 22pt; font-weight: 600; margin-top: 0; margin-bottom: 2px; }
 h2 { font-size: 14pt; font-weight: 600; margin-top: 26px; margin-bottom: 4px; }
@@ -36,6 +36,7 @@ table { margin-bottom: 10px; }
 th { color: #62676f; font-weight: 400; font-size: 9pt; text-align: left; }
 )css";
 
+/// Splits a QTextDocument into PDF pages and adds a footer to each.
 class Pages {
     Q_DECLARE_TR_FUNCTIONS(PdfPages)
 
@@ -53,7 +54,7 @@ public:
     }
 
     QTextDocument& document() { return m_document; }
-    /// In the text's own measure, of which there are 96 an inch.
+    /// Returns the content width in pixels at 96 dpi.
     qreal width() const { return m_room.width() / scale(); }
 
     void write(const QString& title)
@@ -83,7 +84,7 @@ private:
     qreal scale() const { return m_writer.logicalDpiX() / 96.0; }
     qreal pageHeight() const { return m_room.height() - m_footHeight; }
 
-    /// What runs to the left still begins at the edge of its column.
+    /// Also makes the alignment absolute, so that right-to-left text stays aligned with its column.
     void shapeOtherScripts()
     {
         for (auto block = m_document.begin(); block.isValid(); block = block.next()) {
@@ -100,7 +101,7 @@ private:
         }
     }
 
-    /// A heading at the foot of a page goes to the next one.
+    /// Moves headings near the bottom of a page to the next page.
     void keepHeadsWithTexts()
     {
         constexpr qreal lowest = 0.84;
@@ -115,7 +116,8 @@ private:
             auto format = block.blockFormat();
             format.setPageBreakPolicy(QTextFormat::PageBreak_AlwaysBefore);
             cursor.setBlockFormat(format);
-            m_document.setPageSize(m_document.pageSize()); // else what follows a table stays where it was, or is lost
+            // forces a relayout, or content after a table is misplaced or lost
+            m_document.setPageSize(m_document.pageSize());
         }
     }
 
@@ -153,7 +155,7 @@ QByteArray pdfPagesOf(const QString& title, const PaperText& text)
     beginPaper(writer, title);
     writer.setPageMargins(marginsMm, QPageLayout::Millimeter);
     {
-        Pages pages(writer); // the file is whole when its painter has gone
+        Pages pages(writer); // destroying its painter completes the PDF
         setOwnPage(pages.document(), text(pages.document(), int(pages.width())));
         pages.write(title);
     }

@@ -1,5 +1,7 @@
 #pragma once
 
+// Renders HTML reports as paginated PDF documents.
+
 #include "gui/learn/report/report_text.h"
 
 #include <QByteArray>
@@ -10,12 +12,13 @@ class QTextDocument;
 
 namespace halab::app {
 
-/// Numbered pages of A4 with a text of our own tags, which is asked for how wide it may be (96 an inch) and may add
-/// pictures to the document.
+/// Returns the trusted HTML for a PDF. `width` is the available width in pixels at 96 dpi. The callback may add image
+/// resources to `document`.
 using PaperText = std::function<QString(QTextDocument& document, int width)>;
+/// Renders the HTML on numbered A4 pages, with `title` in the footer.
 QByteArray pdfPagesOf(const QString& title, const PaperText& text);
 
-/// The report of a run.
+/// Renders the report of a run.
 QByteArray pdfPagesOf(const lab::Account& account, const std::vector<ReportPicture>& pictures);
 
 } // namespace halab::app

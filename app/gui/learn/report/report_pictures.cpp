@@ -13,7 +13,7 @@ namespace halab::app {
 namespace {
 
 constexpr QSize pictureSize{760, 400};
-/// A change is seen so long after it happened: a picture of the very moment would not show it yet.
+/// How long after an event its picture is taken. At the exact time, the change wouldn't be visible yet.
 constexpr auto seenAfter = std::chrono::milliseconds{300};
 
 } // namespace

@@ -1,6 +1,6 @@
 #pragma once
 
-// The cluster at the decisive moments of a run, drawn as the window draws it.
+// Renders the topology view at the key moments of a run, as images for its report.
 
 #include "lab/recording/account.h"
 
@@ -12,17 +12,17 @@
 namespace halab::app {
 
 struct ReportPicture {
-    QString name; ///< "picture-3", by which the report's text names it
+    QString name; ///< the resource name, from pictureName()
     QString caption; ///< "00:48.2  You stopped prometheus-2"
     QImage light, dark;
-    QSize size; ///< as it stands in the text; the images have more dots
+    QSize size; ///< display size; the images have a higher resolution
 };
 
-/// A picture for each moment, in the order of the steps. Changes the theme of the application and leaves it light: for
-/// a program that does nothing else.
+/// Renders one picture per key moment, in step order. Changes the application's theme and leaves it light, so a caller
+/// with an open window must restore it.
 std::vector<ReportPicture> picturesOf(const lab::Recording& recording, const lab::Account& account, bool withDark);
 
-/// The name of the picture of a step's moment.
+/// Returns a name such as "picture-3-1" for the given zero-based indexes.
 QString pictureName(std::size_t step, std::size_t moment);
 
 } // namespace halab::app

@@ -40,12 +40,12 @@ public:
     }
 
 private:
-    /// `text` is text and stays it.
+    /// Returns an element that contains `text`, escaped.
     static QString tag(const char* name, const QString& text, const char* look = "")
     {
         return wrapped(name, text.toHtmlEscaped().replace(u'\n', QStringLiteral("<br>")), look);
     }
-    /// `html` is ours.
+    /// Returns an element that contains `html`, which must be trusted.
     static QString wrapped(const char* name, const QString& html, const char* look = "")
     {
         const auto element = QString::fromLatin1(name);
@@ -53,13 +53,13 @@ private:
         return QStringLiteral("<%1%2>%3</%1>\n").arg(element, kind, html);
     }
     static QString cell(const QString& text, const char* look = "") { return tag("td", text, look); }
-    /// Paper knows no other way to say how wide a column is.
+    /// Uses the width attribute, because QTextDocument has no other way to size a column.
     static QString narrow(const QString& text, const char* look, int percent)
     {
         return QStringLiteral("<td class=\"%1\" width=\"%2%\">%3</td>\n")
             .arg(QString::fromLatin1(look), QString::number(percent), text.toHtmlEscaped());
     }
-    /// Points are for having answered; whether it was right is another thing.
+    /// Reports how many predictions were correct. The points don't show that, because any answer earns them.
     static QString foreseen(const lab::StepView& step)
     {
         int all = 0, right = 0;
@@ -85,7 +85,7 @@ private:
     {
         QStringList parts;
         const auto& lab = m_account.lab;
-        if (lab.runtime != "simulated") { // a simulated world has a date of its own
+        if (lab.runtime != "simulated") { // the date of a simulated world is fictional
             const auto begun = std::chrono::duration_cast<std::chrono::seconds>(lab.startedAt.time_since_epoch());
             parts << QLocale::c().toString(
                 QDateTime::fromSecsSinceEpoch(begun.count()), QStringLiteral("d MMMM yyyy, HH:mm"));
@@ -131,7 +131,7 @@ private:
         const auto& account = m_account.steps[index];
         const auto& step = account.step;
         if (isZero(account.from))
-            return; // the table above says so
+            return; // the summary table already lists it as not started
         if (m_account.guide.isCluster)
             m_out += tag("h2", tr("What happened"));
         else

@@ -1,7 +1,7 @@
 #pragma once
 
-// The words of a report, as the tags that a browser and QTextDocument both know. How it looks is said where it is used:
-// web_page.h, pdf_pages.h.
+// Generates the body of a run report in the HTML subset that browsers and QTextDocument share. The style sheets are in
+// web_page.cpp and pdf_pages.cpp.
 
 #include "gui/learn/report/report_pictures.h"
 #include "lab/recording/account.h"
@@ -12,7 +12,7 @@
 
 namespace halab::app {
 
-/// How a picture stands in the text.
+/// Returns the HTML that embeds a picture.
 using PictureTag = std::function<QString(const ReportPicture& picture)>;
 
 QString reportTitle(const lab::Account& account);

@@ -52,14 +52,14 @@ QString dataOf(const QImage& image)
     return QStringLiteral("data:image/png;base64,") + QString::fromLatin1(bytes.toBase64());
 }
 
-/// Printed on paper it is light.
+/// Returns a <picture> element. The dark image is only used on screen, never in print.
 QString tagOf(const ReportPicture& picture)
 {
     const auto dark = picture.dark.isNull()
         ? QString()
         : QStringLiteral("<source media=\"screen and (prefers-color-scheme: dark)\" srcset=\"%1\">")
               .arg(dataOf(picture.dark));
-    // At once: a caption may hold anything, also "%4".
+    // Use a single arg() call, because a caption may itself contain "%4".
     return QStringLiteral("<picture>%1<img alt=\"%2\" width=\"%3\" height=\"%4\" src=\"%5\"></picture>\n")
         .arg(dark, picture.caption.toHtmlEscaped(), QString::number(picture.size.width()),
             QString::number(picture.size.height()), dataOf(picture.light));
@@ -71,7 +71,7 @@ QByteArray webPageOf(const lab::Account& account, const std::vector<ReportPictur
 {
     const auto page = QStringLiteral("<!DOCTYPE html>\n<html lang=\"en\">\n<head>\n<meta charset=\"utf-8\">\n"
                                      "<meta name=\"viewport\" content=\"width=device-width, initial-scale=1\">\n"
-                                     // Whatever a text may hold, nothing is loaded and nothing runs.
+                                     // Block scripts and external resources, whatever the texts contain.
                                      "<meta http-equiv=\"Content-Security-Policy\" "
                                      "content=\"default-src 'none'; img-src data:; style-src 'unsafe-inline'\">\n"
                                      "<title>") +

@@ -6,8 +6,7 @@
 
 namespace halab::app {
 
-/// A report as a page for a browser: one file that asks for nothing else, light or dark as its reader's system, and
-/// good to print.
+/// Renders a run report as a self-contained, printable HTML file that follows the reader's light or dark mode.
 QByteArray webPageOf(const lab::Account& account, const std::vector<ReportPicture>& pictures);
 
 } // namespace halab::app

@@ -23,7 +23,7 @@ namespace halab::app {
 
 namespace {
 
-/// The dots of a picture for each of its points: enough for paper.
+/// The device pixel ratio of the pictures, high enough for printing.
 constexpr char sharpness[] = "2.5";
 
 std::string withoutEnding(const std::string& path)
@@ -103,7 +103,7 @@ int writeReports(const Arguments& arguments)
         return code;
     qputenv("QT_SCALE_FACTOR", sharpness);
     const auto application = makeApplication();
-    std::setlocale(LC_NUMERIC, "C"); // Qt took the user's
+    std::setlocale(LC_NUMERIC, "C"); // Qt has switched to the user's locale
     takeTextsAsTheyAre();
     speak(languageFor(QString::fromStdString(options->language)));
     Theme::instance().apply(Theme::Mode::Light);

@@ -1,5 +1,7 @@
 #pragma once
 
+// Writes PDF and HTML reports from recordings.
+
 #include "base/result.h"
 #include "cli/commands.h"
 
@@ -9,13 +11,14 @@
 
 namespace halab::app {
 
-/// halab report, in the program that can draw. Returns the process's exit code.
+/// Implements `halab report` in the GUI executable. Returns the process exit code.
 int writeReports(const Arguments& arguments);
 
-/// What its report would have as boxes in a PDF, as codes. Empty: nothing, or the recording cannot be read.
+/// Returns the code points in a recording's report that no font can print. Returns an empty string if there are none,
+/// or if the recording can't be read.
 QString boxesInReport(const std::string& recording);
 
-/// The report of one recording, drawn by the window that is open. It looks afterwards as it did before.
+/// Writes the report of one recording from the running GUI, and restores the theme afterwards.
 Status writeReportHere(const std::string& recording, const std::string& output);
 
 } // namespace halab::app
