@@ -20,7 +20,7 @@ namespace halab::app {
 namespace {
 
 constexpr int rowsMax = 6;
-constexpr qreal rowHeight = 1.75; // letters
+constexpr qreal rowHeight = 1.75; // in characters
 
 } // namespace
 
@@ -177,7 +177,7 @@ void AnswerCard::show(const classroom::Roster& roster)
     if (!about)
         return;
     m_ask->setText(about->ask);
-    m_explain->setEnabled(!about->why.isEmpty()); // only a run could tell
+    m_explain->setEnabled(!about->why.isEmpty()); // empty if the answer depends on the run
     m_bars->set(countAnswers(roster, *about));
 }
 

@@ -1,5 +1,7 @@
 #pragma once
 
+// Shows the teacher how the class has answered the exercise's questions.
+
 #include "classroom/roster.h"
 #include "gui/teach/present/lesson.h"
 
@@ -12,7 +14,7 @@ namespace halab::app {
 
 class WrapLabel;
 
-/// How many gave which answer, most first; a number, a length, and a tick where it is right.
+/// A bar chart of how many students gave each answer, most frequent first. Correct answers have a tick.
 class AnswerBars : public QWidget {
     Q_OBJECT
 
@@ -37,12 +39,13 @@ private:
     QList<Row> m_rows;
 };
 
-/// What the class says to one of the exercise's questions.
+/// A card that shows the class's answers to one selectable question of the exercise.
 class AnswerCard : public QFrame {
     Q_OBJECT
 
 public:
-    /// Begins with the first question of its kind.
+    /// `isPrediction` selects whether the card offers the predictions or the other questions. The first one is
+    /// preselected.
     AnswerCard(const QString& title, bool isPrediction, QWidget* parent = nullptr);
 
     void setLesson(const Lesson& lesson);
@@ -51,7 +54,7 @@ public:
     const QList<AnswerBars::Row>& rows() const { return m_bars->rows(); }
 
 Q_SIGNALS:
-    /// The reason of the right answer, for everybody.
+    /// Asks to send the explanation of the correct answer to all students.
     void explanationWanted(const QString& text);
 
 private:
@@ -65,7 +68,8 @@ private:
     QPushButton* m_explain;
 };
 
-/// Answers of a class to one question. The ones that an exercise offers stand there even if nobody gave them.
+/// Counts the class's answers to one question and returns the six most frequent. Predefined choices are included even
+/// if nobody chose them.
 QList<AnswerBars::Row> countAnswers(const classroom::Roster& roster, const Lesson::Question& question);
 
 } // namespace halab::app

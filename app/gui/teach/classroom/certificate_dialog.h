@@ -10,7 +10,7 @@ namespace halab::app {
 
 class WrapLabel;
 
-/// What stands on a student's own certificate: name and course can be corrected, the rest is what was done.
+/// Lets a student edit the name and course on their certificate before saving it. The results cannot be edited.
 class CertificateDialog : public QDialog {
     Q_OBJECT
 
@@ -18,7 +18,7 @@ public:
     explicit CertificateDialog(const Certificate& certificate, QWidget* parent = nullptr);
 
     Certificate certificate() const;
-    void accept() override; ///< only with a name; asks before it would be printed as boxes
+    void accept() override; ///< Requires a name, and asks for confirmation if the font lacks some of the characters.
 
 private:
     Certificate m_certificate;

@@ -18,7 +18,7 @@ std::string ClassCopy::path()
     return QFileInfo(QSettings().fileName()).absolutePath().toStdString() + "/open-class.json";
 }
 
-/// The copy only has to survive the program, so the window does not wait for a sync.
+/// The backup only has to survive a crash of the program, so the GUI does not wait for an fsync.
 Status ClassCopy::save(const std::string& kept)
 {
     return makeMachineHost()->host().disk().apply({.files = {{path(), {kept, 0600}}}, .syncs = false});
@@ -31,7 +31,7 @@ std::unique_ptr<QLockFile> ClassCopy::hold()
     const auto name = QString::fromStdString(path());
     QDir().mkpath(QFileInfo(name).path());
     auto lock = std::make_unique<QLockFile>(name + QStringLiteral(".lock"));
-    lock->setStaleLockTime(0); // only by the end of its program
+    lock->setStaleLockTime(0); // stale only when its process has ended
     (void)lock->tryLock();
     return lock;
 }

@@ -10,17 +10,17 @@
 
 namespace halab::app {
 
-/// The open class on this machine's disk, beside the settings and for their owner alone: in case the program ends by
-/// mistake. It goes when the class is closed.
+/// A crash-recovery copy of the open class, stored next to the settings and readable only by its owner. It is deleted
+/// when the class is closed.
 class ClassCopy {
 public:
     static Status save(const std::string& kept);
     static void remove();
-    /// What is left of today's class; nothing where nobody had joined it.
+    /// Returns the saved class, or std::nullopt if there is none from the last 14 hours or nobody had joined it.
     static std::optional<classroom::KeptClass> load(Time now);
-    /// Held while the class is open.
+    /// Tries to take the lock that marks the class as still running. Hold it while the class is open.
     static std::unique_ptr<QLockFile> hold();
-    /// The same as load(), unless the program of that class is still running.
+    /// Works like load(), but returns std::nullopt if the process that hosts the class is still running.
     static std::optional<classroom::KeptClass> interrupted();
 
 private:

@@ -110,7 +110,7 @@ void ClassDesk::goOnWith(const classroom::KeptClass& before)
     roster().goOnWith(before);
     if (const auto task = roster().task();
         task.isOwn && task.lab == before.task.lab && task.digest != before.task.digest)
-        roster().setTask(task); // it was changed meanwhile
+        roster().setTask(task); // the lab was modified in the meantime
     Q_EMIT changed();
 }
 

@@ -1,7 +1,7 @@
 #pragma once
 
-// The teacher's class as the window has it: the server, and the exercise that the class works on. Reports come on the
-// window's thread: one a second from each student, and a few more while they work.
+// The teacher's side of a class in the GUI: the class server and the current exercise. Student reports arrive on the
+// GUI thread, one per second from each student and a few more while they work.
 
 #include "classroom/classroom.h"
 #include "gui/teach/classroom/day_plan.h"
@@ -18,6 +18,7 @@
 
 namespace halab::app {
 
+/// Hosts a class: runs its server and manages its exercise, day plan and results.
 class ClassDesk : public QObject {
     Q_OBJECT
 
@@ -27,43 +28,43 @@ public:
 
     void setCourse(const QList<LabInfo>& labs) { m_lessons.setCourse(labs); }
 
-    /// `labFolder` holds the task's exercise, and `parcel` is what students get of it (lab_parcel.h). Error: in the
-    /// system's words.
+    /// Starts the class server at `address`. `labFolder` holds the task's exercise, and `bundle` is the packed lab that
+    /// students download. Returns the operating system's error on failure.
     Status open(const SocketAddress& address, const classroom::Task& task, const std::string& labFolder,
         const std::string& parcel = {});
     void close();
-    /// The whole class goes on to another exercise; its results so far stay.
+    /// Switches the whole class to another exercise. Earlier results are kept.
     void goOn(const classroom::Task& task, const std::string& labFolder, const std::string& parcel = {});
-    /// Compares the teacher's own lab with what the class has sent.
+    /// Checks whether the teacher's own lab differs from the version sent to the class, and updates hasLabChanged().
     void lookAtLab();
     bool hasLabChanged() const { return m_hasLabChanged; }
-    void findPage(); ///< again
-    /// Seats and results of a class that has ended by mistake; before anybody has joined this one.
+    void findPage(); ///< Searches again for the web build of HA Lab that is served to students.
+    /// Restores the seats and results of an interrupted class. Call it before anyone has joined.
     void goOnWith(const classroom::KeptClass& before);
 
-    const DayPlan& plan() const { return m_plan; } ///< with what the class does now, also where nobody has made one
-    void setPlan(const DayPlan& plan); ///< and keeps it
-    /// By plan; the exercise stays open.
+    /// Returns the day's plan. It includes the current activity even if the teacher made no plan.
+    const DayPlan& plan() const { return m_plan; }
+    void setPlan(const DayPlan& plan); ///< Sets the plan and saves it.
+    /// Starts the break that is next in the plan. The exercise stays open.
     void beginBreak();
     bool isOpen() const { return m_room != nullptr; }
 
-    classroom::Roster& roster() { return m_room->roster(); } ///< only while it is open
+    classroom::Roster& roster() { return m_room->roster(); } ///< Requires isOpen().
     const classroom::Roster& roster() const { return m_room->roster(); }
     Time now() const { return m_room->now(); }
     const Lesson& lesson() const { return m_lesson; }
     const Lessons& lessons() const { return m_lessons; }
     SocketAddress address() const { return m_room->address(); }
-    /// What students open in a browser; empty where this installation has no page for them.
+    /// Returns the URL that students open in a browser, or an empty string if this installation has no web build.
     QString url() const;
-    /// There is something that was not written into a file.
     bool isUnsaved() const;
-    /// A workbook, or the older table of commas where the name ends with .csv.
+    /// Saves the results as an Excel workbook, or as CSV if `path` ends in .csv.
     Status save(const QString& path);
-    /// A certificate for each student and the report of the class, as PDF files in a folder.
+    /// Saves each student's certificate and the class report as PDF files in `folder`.
     Status savePapers(const QString& folder);
 
 Q_SIGNALS:
-    /// Four times a second at most, and once a second for the clocks.
+    /// Emitted at most four times a second when the roster changes, and otherwise once a second to update the clocks.
     void changed();
     void opened();
     void lessonChanged();
@@ -75,7 +76,7 @@ Q_SIGNALS:
 private:
     void look();
     void keepCopy();
-    /// Returns the task as students get it.
+    /// Loads the exercise, records its start in the plan, and returns the task as it is sent to students.
     classroom::Task begin(const classroom::Task& task, const std::string& labFolder, const std::string& parcel);
 
     std::unique_ptr<MachineHost> m_machine;
@@ -87,12 +88,13 @@ private:
     QTimer m_look;
     QElapsedTimer m_sinceCopy;
     bool m_isCopySaved = true;
+    /// The roster's change counters at the last changed() signal, export of the results and backup.
     std::uint64_t m_shown = 0, m_seen = 0, m_saved = 0, m_copied = 0;
-    int m_quiet = 0; ///< looks without news
+    int m_quiet = 0; ///< Consecutive polls without a change.
     bool m_hasLabChanged = false;
 };
 
-/// This machine's addresses in its networks, those of the network that leads elsewhere first.
+/// Returns this machine's addresses that students can reach, starting with the interface of the default route.
 QList<InterfaceAddress> addressesForOthers();
 
 } // namespace halab::app

@@ -18,7 +18,8 @@ namespace class_line_detail {
 
 constexpr qint64 answerBytesMax = 2 * qint64(classroom::bodyBytesMax);
 
-/// A question that is under way. Its reply may be at the end of telling about itself when this goes.
+/// A request in progress, which is aborted on destruction. Uses deleteLater(), because the reply may still be emitting
+/// a signal.
 class Question final : public Pending {
 public:
     Question(QNetworkReply* reply, classroom::Line::Answered answered)
@@ -43,7 +44,7 @@ public:
 private:
     void finish()
     {
-        const auto answered = std::move(m_answered); // it may drop this
+        const auto answered = std::move(m_answered); // the callback may destroy this object
         const int status = m_reply->attribute(QNetworkRequest::HttpStatusCodeAttribute).toInt();
         const bool isWhole = m_reply->error() != QNetworkReply::OperationCanceledError;
         if (status >= 100 && status < 600 && isWhole)

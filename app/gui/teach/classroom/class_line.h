@@ -1,11 +1,13 @@
 #pragma once
 
+// The HTTP transport between a student's window and the class server.
+
 #include "classroom/line.h"
 
 namespace halab::app {
 
-/// A student's way to a class through Qt's network access: sockets on a desktop, fetch in a browser. Clock and
-/// randomness are the host's, which stays longer than the line.
+/// Creates a transport to the class at `server` that uses Qt's networking: sockets on a desktop, fetch in a browser. It
+/// uses the clock and random source of `host`, which must outlive it.
 classroom::Line classLine(Host& host, const Endpoint& place);
 
 } // namespace halab::app

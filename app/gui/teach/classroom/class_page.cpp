@@ -164,7 +164,7 @@ void ClassPage::showSeats(const QList<SeatView>& seats)
     m_empty->setText(m_all == 0 ? tr("Nobody has joined yet") : tr("No students match this filter"));
 }
 
-/// The keyboard goes along.
+/// Also moves the keyboard focus to the new view.
 void ClassPage::toggleTable()
 {
     const bool hadFocus = m_stack->isAncestorOf(focusWidget());
@@ -195,7 +195,7 @@ void ClassPage::look(int seat)
         focusFirst();
 }
 
-/// Nobody is looked at whom the teacher does not see.
+/// Stops watching a student while the teacher cannot see this page.
 void ClassPage::hideEvent(QHideEvent* event)
 {
     QWidget::hideEvent(event);
@@ -276,7 +276,7 @@ void ClassPage::keyPressEvent(QKeyEvent* event)
     case Qt::Key_2:
     case Qt::Key_3:
         return setFilter(Filter(event->key() - Qt::Key_1));
-    case Qt::Key_A: // a hint or a step for all
+    case Qt::Key_A: // select all, to send everyone a hint or a step
         return event->modifiers() == Qt::ControlModifier ? m_grid->choose(m_table->seats())
                                                          : QWidget::keyPressEvent(event);
     case Qt::Key_S:

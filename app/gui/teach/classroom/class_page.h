@@ -1,6 +1,6 @@
 #pragma once
 
-// The teacher's view of the class: who is where, who needs help, what they answered.
+// The teacher's overview of the class: each student's progress, who needs help, and their answers.
 
 #include "gui/teach/classroom/class_desk.h"
 #include "gui/teach/classroom/seat_order.h"
@@ -45,28 +45,28 @@ public:
     SeatTable* table() const { return m_table; }
     SeatPanel* panel() const { return m_panel; }
     SeatWatch* watch() const { return m_watch; }
-    /// Cards or a table; the same for who looks at a student's lab.
+    /// Switches between cards and a table. Also switches the view of a watched student's lab.
     void toggleTable();
-    /// That seat's lab, in the place of the seats; 0 = the seats again.
+    /// Shows the lab of `seat` instead of the list of seats. 0 returns to the list.
     void look(int seat);
-    QString status() const; ///< "23 of 24 seats are here · 5 are done · 3 are stuck"
+    QString status() const; ///< Returns a summary such as "23 of 24 students connected · 5 done · 3 stuck".
     void focusFirst();
     /// Asks for a file and writes the results.
     void saveResults();
-    /// What the class sees on the projector (wall_view.h); again: not any more.
+    /// Opens or closes the class's projector view (WallView).
     void toggleWall();
     void closeWall();
-    WallView* wall() const { return m_wall.get(); } ///< null while it is not shown
+    WallView* wall() const { return m_wall.get(); } ///< Returns the projector view, or nullptr if it is closed.
 
 Q_SIGNALS:
     void backWanted();
     void themeWanted();
     void closeWanted();
-    void exerciseWanted(); ///< another one for the class
-    void sendingWanted(); ///< the exercise as it is now
-    void nextWanted(); ///< what the plan has next
-    void planWanted(); ///< to make or change the plan of the day
-    void papersWanted(); ///< certificates and the report of the class
+    void exerciseWanted(); ///< The teacher wants to choose another exercise for the class.
+    void sendingWanted(); ///< The teacher wants to send the modified exercise to the students again.
+    void nextWanted();
+    void planWanted();
+    void papersWanted(); ///< The teacher wants to save the certificates and the class report.
 
 protected:
     void keyPressEvent(QKeyEvent* event) override;
@@ -87,7 +87,7 @@ private:
     void showLesson();
     void showInvitation();
     void refresh();
-    QList<SeatView> seatsNow(); ///< all, as they sit
+    QList<SeatView> seatsNow(); ///< Returns the view data of all seats, in display order.
     void showSeats(const QList<SeatView>& seats);
     void showPanel();
     void offerToSave();
@@ -97,13 +97,15 @@ private:
     std::vector<int> seatsOf(const QList<int>& chosen) const { return {chosen.begin(), chosen.end()}; }
 
     ClassDesk& m_desk;
-    static constexpr int cardsMax = 60; ///< more seats are a table, unless somebody wants cards
+    static constexpr int cardsMax = 60; ///< With more seats than this, the table is the default view.
 
     Filter m_filter = Filter::All;
     SeatOrder m_order;
+    /// The teacher's choice of table or cards; std::nullopt to decide by class size.
     std::optional<bool> m_wantsTable;
-    int m_looked = 0; ///< whose lab is shown; 0 = nobody's
+    int m_looked = 0; ///< The seat whose lab is shown, or 0 for none.
     std::unique_ptr<WallView> m_wall;
+    /// Numbers of students. "Blocked" students could not open the exercise.
     int m_here = 0, m_stuck = 0, m_done = 0, m_hindered = 0, m_all = 0;
     bool m_isFrozen = false;
 
@@ -121,7 +123,7 @@ private:
     QFrame* m_changed = nullptr;
     QList<QToolButton*> m_filters;
     StepSpread* m_spread = nullptr;
-    QStackedWidget* m_stack = nullptr; ///< the seats, or the lab of one
+    QStackedWidget* m_stack = nullptr; ///< Holds the list of seats and the watched student's lab.
     QScrollArea* m_scroll = nullptr;
     QToolButton* m_asTable = nullptr;
     SeatGrid* m_grid = nullptr;

@@ -1,4 +1,4 @@
-// What stands where on the page of the class.
+// Creates, lays out and connects the widgets of ClassPage.
 
 #include "gui/kit/theme/theme.h"
 #include "gui/kit/widgets/elided_label.h"
@@ -76,7 +76,7 @@ ClassPage::ClassPage(ClassDesk& desk, QWidget* parent)
     applyTheme();
 }
 
-/// Cards and table show the same, and choose for each other.
+/// Connects the card grid and the table, which show the same seats and share their selection.
 void ClassPage::connectSeats()
 {
     connect(m_grid, &SeatGrid::chosenChanged, this, [this] {

@@ -50,7 +50,7 @@ Certificate certificateOf(const classroom::Seat& seat, const Lessons& lessons, c
     return certificate;
 }
 
-/// A name of a file on every system; `taken` has those of before.
+/// Returns a portable PDF file name for `name` that is not in `taken`, and records it there.
 QString fileNameOf(const QString& name, QSet<QString>& taken)
 {
     constexpr int lettersMax = 60;

@@ -1,5 +1,7 @@
 #pragma once
 
+// Builds the certificates and the class report from a class's results.
+
 #include "classroom/roster.h"
 #include "gui/learn/report/certificate.h"
 #include "gui/learn/report/class_report.h"
@@ -8,13 +10,14 @@
 
 namespace halab::app {
 
-/// One for each student who has worked on an exercise, signed by the teacher.
+/// Returns a teacher-signed certificate for each student who has worked on an exercise.
 QList<Certificate> certificatesOf(const classroom::Roster& roster, const Lessons& lessons);
-/// All words of the papers: the report also names the students who get no certificate.
+/// Returns certificate data for every seat, including students who get no certificate but are named in the report. Used
+/// to check that the font covers all texts.
 QList<Certificate> wordsOfPapers(const classroom::Roster& roster, const Lessons& lessons);
 ClassReport classReportOf(const classroom::Roster& roster, const Lessons& lessons);
 
-/// All of them and the report as PDF files in a folder, which is made if it is missing.
+/// Saves all certificates and the class report as PDF files in `folder`, creating it if needed.
 Status savePapers(Disk& disk, const std::string& folder, const classroom::Roster& roster, const Lessons& lessons);
 
 } // namespace halab::app

@@ -24,12 +24,13 @@ ClassSeat::ClassSeat(LabController& controller, LabList& labs, QObject* parent)
     });
     connect(&controller, &LabController::failed, this, [this] {
         if (isIn() && exercise() == m_task.lab)
-            hinder(classroom::Hindrance::Broken); // its page says why
+            hinder(classroom::Hindrance::Broken); // the lab page shows the error
     });
     connect(&controller, &LabController::pauseChanged, this, &ClassSeat::keepFrozen);
 }
 
-/// Callbacks of a connection may lead here: it ends when they have returned, and the goodbye is on its way.
+/// Destroys the connection only after a delay: one of its callbacks may be the caller, and the leave request needs time
+/// to be sent.
 void ClassSeat::drop()
 {
     if (!isIn())
@@ -50,7 +51,7 @@ void ClassSeat::join(const Endpoint& place, const QString& name)
         return Q_EMIT changed();
     }
     drop();
-    freeze(false); // by another teacher
+    freeze(false); // lift a previous teacher's freeze
     m_kept = KeptSeat::of(where, name);
     m_isWatched = m_isLost = m_isDisplaced = m_isBorrowed = false;
     m_seat = 0;
@@ -75,7 +76,7 @@ void ClassSeat::rejoin(bool staysPut)
     m_staysPut = staysPut;
 }
 
-/// What comes from the class is carried out when its message is done with.
+/// Deferring lets the connection finish handling the current message first.
 void ClassSeat::later(std::function<void()> what)
 {
     const auto stillIn = [this, joined = m_joined, what = std::move(what)] {
@@ -121,7 +122,7 @@ classroom::Attendance::Events ClassSeat::events()
 void ClassSeat::welcome(const classroom::Welcome& welcome)
 {
     const auto ticket = QString::fromStdString(welcome.ticket);
-    if (m_seat == 0 && ticket == m_kept.ticket) // the class may not have heard of them before the program ended
+    if (m_seat == 0 && ticket == m_kept.ticket) // the program may have ended before these results were reported
         for (const auto& work : std::as_const(m_kept.labs))
             if (work.best.isDone())
                 m_line->attendance->tell(work.best);
@@ -137,7 +138,6 @@ void ClassSeat::welcome(const classroom::Welcome& welcome)
     take(welcome.task, std::exchange(m_staysPut, false) ? Cause::Return : Cause::Welcome);
 }
 
-/// What the teacher sees who looks; without nodes where no lab is open.
 classroom::Picture ClassSeat::picture() const
 {
     const auto snapshot = m_controller.isOpen() ? m_controller.snapshot() : nullptr;
@@ -179,7 +179,7 @@ void ClassSeat::freeze(bool on)
     Q_EMIT changed();
 }
 
-/// Also for a lab that is opened meanwhile, and for who presses *Go on*.
+/// Pauses the lab again while it is frozen, for example after another lab is opened or the student presses Continue.
 void ClassSeat::keepFrozen()
 {
     if (!m_isFrozen || m_controller.isPaused() || !m_controller.isOpen())

@@ -1,7 +1,8 @@
 #pragma once
 
-// The student's seat: tells the teacher how far the open lab is, and does what the teacher sends. It is kept
-// (kept_seat.h), so that a program that was closed by mistake finds it again. class_seat_task.cpp has the exercise.
+// The student's side of a class. It reports the open lab's progress to the teacher and executes the teacher's commands.
+// The seat is saved (see SavedSeat), so that the student can rejoin after closing the program by mistake. The handling
+// of exercises is in student_session_task.cpp.
 
 #include "classroom/attendance.h"
 #include "exercise/guide_view.h"
@@ -26,80 +27,93 @@ class ClassSeat : public QObject {
 
 public:
     ClassSeat(LabController& controller, LabList& labs, QObject* parent = nullptr);
-    /// A name has its seat again, and another name gets another one. Who is in this class already corrects her name.
+    /// Joins the class at `server`. A name used before gets its old seat, and a new name a new one. If the student is
+    /// already in this class, only changes the name.
     void join(const Endpoint& place, const QString& name);
-    /// The seat of before, with its place and name. `staysPut`: in the exercise that is open, as after a reload.
+    /// Rejoins with the saved address and name. With `keepsOpenLab`, stays in the exercise that is open, as after a
+    /// reload.
     void rejoin(bool staysPut = false);
     void leave();
-    /// The exercise of the class once more.
+    /// Tries again to open the class's current exercise.
     void openTask();
 
     bool isIn() const { return m_line != nullptr; }
+    /// Returns true if the teacher has paused this student's lab.
     bool isFrozen() const { return m_isFrozen; }
-    bool isWatched() const { return m_isWatched; } ///< the teacher looks at this lab
-    bool isDisplaced() const { return m_isDisplaced; } ///< another window has the seat that this one had or wanted
-    bool canOpenTask() const; ///< it was not opened, and may be at another try
-    /// Of this window; outside of a class the one that rejoin() leads to.
+    bool isWatched() const { return m_isWatched; } ///< Returns true if the teacher is viewing this student's lab.
+    /// Returns true if another window has the seat that this one had or requested.
+    bool isDisplaced() const { return m_isDisplaced; }
+    bool canOpenTask() const; ///< Returns true if the class's exercise is not open and openTask() may succeed.
+    /// Returns this window's seat or, outside a class, the seat that rejoin() would use.
     KeptSeat kept() const { return isIn() || m_isDisplaced ? m_kept : KeptSeat::load(); }
-    const std::string& exercise() const; ///< that is open, or about to be
-    QString seatText() const; ///< "Seat 9, Anna"
-    /// What the student has to know now: that she is watched, paused, without a connection. May be empty.
+    /// Returns the class's name for the exercise that is open or about to be opened.
+    const std::string& exercise() const;
+    QString seatText() const; ///< Returns a label such as "Seat 9, Anna".
+    /// Returns the status to show to the student, such as being watched, paused or disconnected. May be empty.
     QString notice() const;
 
 Q_SIGNALS:
     void changed();
-    /// A hint, or an explanation for all.
+    /// Emitted when the teacher sends a hint or an explanation.
     void told(const QString& text);
-    /// A lab of the list, at a step; or where `run` has steps, behind these.
+    /// Asks the window to open a listed lab at `step` or, if `run` has finished steps, after those.
     void taskWanted(const QString& lab, const QString& timing, int step, const halab::lab::SavedRun& run);
     /// The files of the open lab are about to be replaced by another version.
     void replacing();
-    void ended(const QString& why); ///< not by this student
+    void ended(const QString& why); ///< Emitted when the student is removed or the class ends, but not after leave().
 
 private:
-    /// Why a task is opened.
+    /// Why a task is opened: on an explicit command, on joining, or on rejoining after a reload.
     enum class Cause { Order, Welcome, Return };
 
     classroom::Attendance::Events events();
+    /// Runs `action` from the event loop, unless the student has left this class by then.
     void later(std::function<void()> what);
+    /// Called when the class has accepted the student. Saves the seat, reports the progress and opens the task.
     void welcome(const classroom::Welcome& welcome);
+    /// Returns the lab state for a teacher who is watching. It has no nodes if no lab is open.
     classroom::Picture picture() const;
     void freeze(bool on);
     void keepFrozen();
     void end(const QString& why);
     void drop();
 
+    /// Makes `task` the current one and opens its lab, downloading it first if needed.
     void take(const classroom::Task& task, Cause cause);
     void receive(const Result<std::string>& bytes, Cause cause);
     void open(const LabInfo& lab, Cause cause, bool isReplaced);
+    /// Records why the exercise is not open and reports that to the teacher.
     void hinder(classroom::Hindrance hindrance, const QString& why = {});
     void noteLab(const lab::GuideView& guide);
     void tellProgress(const lab::GuideView& guide);
+    /// Returns true if the open run has points that another student earned on this machine.
     bool isBorrowed(const lab::GuideView& guide) const;
     void keepWork(const lab::GuideView& guide);
 
     LabController& m_controller;
     LabList& m_labs;
-    /// A connection lives on its host.
+    /// The connection to the class, together with the host that must outlive it.
     struct Line {
         std::unique_ptr<MachineHost> machine;
         std::unique_ptr<classroom::Attendance> attendance;
     };
 
     std::unique_ptr<Line> m_line;
-    std::vector<std::unique_ptr<Line>> m_leaving; ///< that still say goodbye
+    std::vector<std::unique_ptr<Line>> m_leaving; ///< Closed connections that are still sending their leave request.
     KeptSeat m_kept;
     classroom::Task m_task;
+    /// Why the class's exercise is not open, if it is not.
     classroom::Hindrance m_hindrance = classroom::Hindrance::None;
     QString m_hindranceWhy;
-    classroom::Progress m_progress; ///< as the class knows it
-    std::string m_open; ///< the class's name for the open lab
-    std::string m_openFolder; ///< of that; empty: a lab was opened since
+    classroom::Progress m_progress; ///< The progress last reported to the class.
+    std::string m_open; ///< The name under which the open lab is reported to the class.
+    std::string m_openFolder; ///< Folder of that lab; empty if another lab has been opened since.
+    /// 0 until the class has assigned a seat.
     int m_seat = 0;
-    int m_joined = 0; ///< which of the classes one is in; what others still say is nothing any more
+    int m_joined = 0; ///< Incremented on each join, so that callbacks from earlier connections can be ignored.
     bool m_isFrozen = false, m_wasPaused = false, m_isWatched = false;
     bool m_isLost = false, m_isDisplaced = false, m_staysPut = false;
-    bool m_isBorrowed = false; ///< the open lab has points of somebody else
+    bool m_isBorrowed = false; ///< The open run has points that another student earned.
 };
 
 } // namespace halab::app

@@ -1,4 +1,4 @@
-// The exercise of a seat: how that of the class gets here, and what the class hears of the open one.
+// The part of StudentSession that obtains and opens the class's exercise, and reports progress in the open one.
 
 #include "gui/kit/widgets/shown_text.h"
 #include "gui/learn/course/lab_list.h"
@@ -58,7 +58,8 @@ void ClassSeat::receive(const Result<std::string>& bytes, Cause cause)
     open(*lab, cause, true);
 }
 
-/// An exercise that was open in this class before goes on where it was left, unless the teacher sends a step.
+/// Opens the task's lab. An exercise that was already open in this class resumes where it was left, unless the teacher
+/// names a step.
 void ClassSeat::open(const LabInfo& lab, Cause cause, bool isReplaced)
 {
     const auto name = shownLine(m_task.lab), digest = m_task.isOwn ? shownLine(m_task.digest) : QString();
@@ -108,7 +109,7 @@ const std::string& ClassSeat::exercise() const
     return m_hindrance == classroom::Hindrance::None && !m_open.empty() ? m_open : m_task.lab;
 }
 
-/// The start page goes on with the run of whoever has worked here last.
+/// This can happen because the start page resumes the run of whoever used this machine last.
 bool ClassSeat::isBorrowed(const lab::GuideView& guide) const
 {
     const auto own = m_kept.labs.value(shownLine(m_open));
@@ -116,7 +117,7 @@ bool ClassSeat::isBorrowed(const lab::GuideView& guide) const
         m_kept.sharesMachine();
 }
 
-/// A run of somebody else gives way to the student's own.
+/// Identifies the newly opened lab. If it has resumed another student's run, reopens it with this student's own.
 void ClassSeat::noteLab(const lab::GuideView& guide)
 {
     m_openFolder = m_controller.options().labFolder;
@@ -134,10 +135,10 @@ void ClassSeat::noteLab(const lab::GuideView& guide)
     Q_EMIT changed();
 }
 
-/// Until a step has begun again, the class sees what the student had.
+/// While finished steps are being replayed, the previous progress is reported.
 void ClassSeat::tellProgress(const lab::GuideView& guide)
 {
-    if (links::isFromLink(m_controller.options())) { // whatever it is called, it is not the class's exercise
+    if (links::isFromLink(m_controller.options())) { // a linked lab is never the class's exercise, whatever its name
         m_open.clear();
         return m_openFolder.clear();
     }

@@ -112,10 +112,10 @@ void ClassStrip::refresh()
     }
 }
 
-/// One row where there is room. Else the notice has a line of its own, and the button that it speaks of stands below.
+/// Uses one row if there is space. Otherwise the notice gets its own row, with the related button below it.
 void ClassStrip::fit()
 {
-    constexpr int oneRowFrom = 72; // letters
+    constexpr int oneRowFrom = 72; // in characters
     const bool isNarrow = width() < oneRowFrom * Theme::letter();
     while (const auto* item = m_grid->takeAt(0))
         delete item;

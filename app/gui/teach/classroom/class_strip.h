@@ -14,19 +14,20 @@ class ClassSeat;
 class ElidedLabel;
 class WrapLabel;
 
-/// At the window's upper edge while one is in a class: the seat, and what the teacher says. After the program was
-/// closed or has crashed it leads back to the seat. It never takes the keyboard.
+/// The student's status bar at the top of the window, with the seat and the teacher's messages. After a restart or
+/// crash it offers to rejoin the class. It never takes the focus.
 class ClassStrip : public QFrame {
     Q_OBJECT
 
 public:
     explicit ClassStrip(ClassSeat& seat, QWidget* parent = nullptr);
 
+    /// Returns the teacher's messages that are shown, or an empty string.
     QString message() const;
 
 Q_SIGNALS:
-    void nameWanted(); ///< to correct it
-    void seatWanted(); ///< another one, with another name
+    void nameWanted();
+    void seatWanted(); ///< The student wants to join under another name, with another seat.
 
 protected:
     void resizeEvent(QResizeEvent* event) override;
@@ -40,8 +41,8 @@ private:
 
     ClassSeat& m_seat;
     QStringList m_unread;
-    std::string m_about; ///< the exercise in which they came
-    QString m_said; ///< the notice that a screen reader was told
+    std::string m_about; ///< The exercise to which the unread messages refer.
+    QString m_said; ///< The notice last announced to screen readers.
     QGridLayout* m_grid;
     ElidedLabel* m_state;
     WrapLabel* m_notice;

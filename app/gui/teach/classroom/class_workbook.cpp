@@ -30,6 +30,7 @@ QDate localDay(Time at) { return QDateTime::fromMSecsSinceEpoch(unixMilliseconds
 
 namespace {
 
+/// Builds the three sheets of the class workbook.
 class ClassTables {
     Q_DECLARE_TR_FUNCTIONS(ClassWorkbook)
 
@@ -80,7 +81,7 @@ private:
         }
         const double number = seat.number;
         m_students.rows.push_back({number, seat.name, double(finished), double(minutes), double(points)});
-        if (results.empty()) // who was here is in the list
+        if (results.empty()) // list everyone who attended
             m_results.rows.push_back({day(seat.joinedAt), number, seat.name, {}, {}, {}, {}, {}, double(points)});
         for (const auto& result : results)
             addExercise(seat, result, points);

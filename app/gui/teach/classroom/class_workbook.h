@@ -1,5 +1,7 @@
 #pragma once
 
+// Exports a class's results as a spreadsheet.
+
 #include "classroom/roster.h"
 #include "gui/teach/classroom/lessons.h"
 
@@ -10,11 +12,11 @@
 
 namespace halab::app {
 
-/// The class's results for a spreadsheet (base/workbook.h), in the teacher's language: a row for each student and
-/// exercise, a row for each student, and all answers.
+/// Returns the class's results as an .xlsx file (base/workbook.h) in the teacher's language. Its three sheets have one
+/// row per student and exercise, per student, and per answer.
 std::string classWorkbook(const classroom::Roster& roster, const Lessons& lessons);
 
-/// Those of a seat in the order in which they were begun.
+/// Returns a seat's results, ordered by when each exercise was started.
 std::vector<classroom::Standing> resultsInOrder(const classroom::Seat& seat);
 int minutesWorked(const classroom::Standing& result);
 QDate localDay(Time at);

@@ -31,7 +31,7 @@ QList<QDateTime> DayPlan::times(const QDateTime& now) const
         times << at;
         at = at.addSecs(qint64{60} * item.minutes);
         if (i == running)
-            at = std::max(at, now); // it takes longer
+            at = std::max(at, now); // the current item may be overrunning
     }
     return times;
 }

@@ -1,7 +1,7 @@
 #pragma once
 
-// The plan of a course day: which exercises, when, and the breaks between them. It is kept in the settings, for today
-// and for the next course. What has begun stands first, in the order in which it really began.
+// The plan of a course day: the exercises, their times and the breaks between them. It is saved in the settings and can
+// be reused for the next course. Items that have started come first, in the order in which they actually started.
 
 #include <QDateTime>
 #include <QList>
@@ -9,10 +9,11 @@
 
 namespace halab::app {
 
+/// One exercise or break in a DayPlan.
 struct PlanItem {
-    QString lab = {}; ///< its id; empty: a break
+    QString lab = {}; ///< Lab ID; empty for a break.
     int minutes = 0;
-    QDateTime begunAt = {}; ///< invalid: not yet
+    QDateTime begunAt = {}; ///< Invalid if the item has not started yet.
 
     bool isBreak() const { return lab.isEmpty(); }
     bool operator==(const PlanItem&) const = default;
@@ -22,36 +23,38 @@ class DayPlan {
 public:
     static constexpr int itemsMax = 60, minutesMax = 240;
 
-    QString course = {}; ///< as the teacher calls it
+    QString course = {}; ///< Course title chosen by the teacher.
     QTime start{9, 0};
 
     const QList<PlanItem>& items() const { return m_items; }
-    /// The place of what the class does now; -1: nothing has begun. Behind it comes what is left to do.
+    /// Returns the index of the item in progress, or -1 if none has started.
     int current() const;
     int next() const { return current() + 1; }
     bool hasNext() const { return next() < m_items.size(); }
 
-    /// When each item begins: as it did, or as it will if everything takes as long as planned from now on.
+    /// Returns each item's start time: the actual one, or an estimate that assumes the remaining items take as long as
+    /// planned.
     QList<QDateTime> times(const QDateTime& now) const;
-    /// When the current item is over by plan; invalid where there is none.
+    /// Returns the planned end of the current item, or an invalid time if there is none.
     QDateTime currentEnd() const;
-    /// When all is over.
+    /// Returns the estimated end of the last item, or an invalid time if the plan is empty.
     QDateTime end(const QDateTime& now) const;
 
     void add(const PlanItem& item);
     void setMinutes(int place, int minutes);
-    /// Only what has not begun can be moved or taken out. Returns where it is afterwards.
+    /// Moves an item and returns its new index. Items that have started can be neither moved nor removed.
     int move(int from, int to);
     void remove(int place);
-    /// The next item begins.
+    /// Marks the next item as started at `now`.
     void beginNext(const QDateTime& now);
-    /// An exercise begins, also where the plan has it later or not at all.
+    /// Marks an exercise as started at `now`. Moves it forward if it was planned for later, and inserts it if it was
+    /// not planned.
     void begin(const QString& lab, int minutes, const QDateTime& now);
 
-    /// The kept one; on another day nothing of it has begun.
+    /// Loads the saved plan. Start times from days other than `today` are dropped.
     static DayPlan load(const QDate& today);
     void save() const;
-    static bool isKept(); ///< somebody has made one
+    static bool isKept();
 
     bool operator==(const DayPlan&) const = default;
 

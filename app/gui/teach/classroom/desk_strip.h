@@ -5,7 +5,7 @@
 
 namespace halab::app {
 
-/// At the window's upper edge: the teacher's way back to a class that is open, or that was interrupted.
+/// A bar at the top of the window from which the teacher returns to an open or interrupted class.
 class DeskStrip : public Strip {
     Q_OBJECT
 
@@ -17,7 +17,7 @@ public:
 
 Q_SIGNALS:
     void classWanted();
-    void discardWanted(); ///< the interrupted one
+    void discardWanted(); ///< The teacher wants to discard the interrupted class.
 
 private:
     QPushButton* m_back;

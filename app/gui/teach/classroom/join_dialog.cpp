@@ -68,7 +68,7 @@ QString JoinDialog::name() const { return m_name->text().trimmed(); }
 void JoinDialog::accept()
 {
     const auto place = classroom::placeOf(m_place->text().toStdString());
-    const bool isLong = name().toStdString().size() > classroom::nameBytesMax; // the class would cut it
+    const bool isLong = name().toStdString().size() > classroom::nameBytesMax; // the server would truncate it
     if (place && !name().isEmpty() && !isLong) {
         m_where = *place;
         return QDialog::accept();

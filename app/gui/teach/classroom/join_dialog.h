@@ -10,16 +10,17 @@ namespace halab::app {
 
 class WrapLabel;
 
-/// Where the class is, and what one is called there.
+/// Asks a student for the class's code or address, and for their name.
 class JoinDialog : public QDialog {
     Q_OBJECT
 
 public:
     explicit JoinDialog(const QString& place, const QString& name = {}, QWidget* parent = nullptr);
 
+    /// Returns the class's address. Valid once the dialog has been accepted.
     const Endpoint& place() const { return m_where; }
     QString name() const;
-    void accept() override; ///< only with a place and a name
+    void accept() override; ///< Closes the dialog only if the address and the name are valid.
 
 private:
     QLineEdit* m_place;

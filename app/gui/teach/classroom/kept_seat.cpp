@@ -22,7 +22,7 @@ QString groupOf(const QString& key)
 
 bool isOfTheDay(const KeptSeat& seat, const QDateTime& now)
 {
-    constexpr qint64 longest = 14 * 60 * 60; // seconds of a course day
+    constexpr qint64 longest = 14 * 60 * 60;
     return !seat.place.isEmpty() && !seat.name.isEmpty() && seat.since.isValid() && seat.since.secsTo(now) < longest;
 }
 
@@ -50,7 +50,7 @@ KeptSeat read(const QString& key)
         .since = settings.value(QStringLiteral("since")).toDateTime(),
         .key = key,
         .hasLeft = settings.value(QStringLiteral("left")).toBool()};
-    for (const auto& lab : settings.value(QStringLiteral("labs")).toStringList()) // of older versions
+    for (const auto& lab : settings.value(QStringLiteral("labs")).toStringList()) // format of older versions
         seat.labs[lab].run = SavedRuns::load(lab).value_or(lab::SavedRun());
     const auto works = json::parse(settings.value(QStringLiteral("work")).toString().toStdString());
     if (works && works->object())
@@ -61,7 +61,7 @@ KeptSeat read(const QString& key)
     return seat;
 }
 
-/// Of the last day, the newest first. The others go.
+/// Returns the seats of the current course day, newest first, and deletes expired ones.
 QList<KeptSeat> all()
 {
     QSettings settings;
@@ -71,7 +71,7 @@ QList<KeptSeat> all()
     for (const auto& key : settings.childGroups() + QStringList{QString()}) {
         if (const auto seat = read(key); isOfTheDay(seat, QDateTime::currentDateTime()))
             seats << seat;
-        else if (!key.isEmpty() && seat.since.isValid()) // else another tab is just writing it
+        else if (!key.isEmpty() && seat.since.isValid()) // without a date, another tab is still writing it
             settings.remove(key);
     }
     std::ranges::stable_sort(seats, std::greater(), &KeptSeat::since);

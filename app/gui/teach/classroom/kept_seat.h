@@ -9,36 +9,39 @@
 
 namespace halab::app {
 
-/// A student's seat as this machine remembers it for a course day: a program that was closed or has crashed finds it
-/// again without a code and a name. Tabs and windows share the settings, so there may be several.
+/// A student's seat in a class, saved on this machine for one course day, so that the student can rejoin after a
+/// restart or crash without entering a code or name. Tabs and windows share the settings, so there may be several saved
+/// seats.
 struct KeptSeat {
-    /// What this student has done in an exercise. The progress of the start page is everybody's who works here.
+    /// This student's work on one exercise. The start page's progress cannot be used, because all users of the machine
+    /// share it.
     struct Work {
         classroom::Progress best = {};
-        lab::SavedRun run = {}; ///< where she goes on
-        QString digest = {}; ///< of the teacher's own lab
+        lab::SavedRun run = {}; ///< The run to resume.
+        QString digest = {}; ///< Hash of the lab's files if it is the teacher's own lab; otherwise empty.
     };
 
-    QString place = {}; ///< where the class is
-    QString ticket = {}; ///< proves the seat there
-    QString name = {}; ///< as the student wrote it
-    QString course = {}; ///< as the teacher calls it
-    QMap<QString, Work> labs = {}; ///< that were opened in this class, by its names for them
-    QDateTime since = {}; ///< when it was taken first
-    QString key = {}; ///< among the seats of this machine; empty: the one seat of older versions
+    QString place = {}; ///< Address of the class server.
+    QString ticket = {}; ///< Token that identifies this seat to the server.
+    QString name = {}; ///< The name that the student entered.
+    QString course = {}; ///< Course title chosen by the teacher.
+    QMap<QString, Work> labs = {}; ///< The labs opened in this class, keyed by the class's name for them.
+    QDateTime since = {}; ///< When the student first joined.
+    /// Identifies the seat in this machine's settings. Empty for the single seat that older versions stored.
+    QString key = {};
     bool hasLeft = false;
 
-    /// One that a student may want back: of the last day, and not left.
+    /// Returns true if the seat was taken within the last 14 hours and the student has not left the class.
     bool isFresh(const QDateTime& now) const;
-    /// Somebody with another name has had a seat on this machine within the last day.
+    /// Returns true if a student with another name took a seat on this machine within the last 14 hours.
     bool sharesMachine() const;
 
-    /// That of this tab or window, or else the one that was taken last. Empty if there is none.
+    /// Returns the seat of this tab or window, or else the most recent one. Returns an empty seat if there is none.
     static KeptSeat load();
-    /// That of a student, or a new one.
+    /// Returns the saved seat with this address and name, or a new, unsaved one.
     static KeptSeat of(const QString& place, const QString& name);
     void save() const;
-    /// It is this tab's from now on, also after a reload.
+    /// Associates the seat with this tab. The association survives a reload.
     void keepForTab() const;
     static void forgetForTab();
     bool isOfTab() const;

@@ -20,7 +20,7 @@ struct ParcelText {
     Q_DECLARE_TR_FUNCTIONS(LabParcel)
 };
 
-/// "alertmanager.yml:12"; never what stands there.
+/// Returns the locations of up to five secrets, such as "alertmanager.yml:12", but never their values.
 QStringList placesOfSecrets(const lab::LabBundle& bundle)
 {
     constexpr int placesMax = 5;

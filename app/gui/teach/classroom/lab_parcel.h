@@ -6,12 +6,14 @@
 
 namespace halab::app {
 
-/// A lab as a class sends it: what lab.yaml names, without the teacher's notes.
+/// A lab packed for sending to students: the files that lab.yaml refers to, without the teacher's notes.
 struct LabParcel {
-    std::string bytes = {}; ///< empty: it cannot be sent
-    QString objection = {}; ///< why not; with bytes: what the teacher has to agree to first
+    std::string bytes = {}; ///< Empty if the lab cannot be sent.
+    /// If `bytes` is empty, why the lab cannot be sent. Otherwise an optional warning that the teacher must confirm.
+    QString objection = {};
 };
 
+/// Packs the lab in `folder` and checks its size, its runtimes and whether it contains secrets.
 LabParcel parcelOf(const QString& folder);
 
 } // namespace halab::app

@@ -19,7 +19,7 @@ constexpr std::array<std::pair<lab::LinkLayer, std::string_view>, 5> pictureLaye
     {{lab::LinkLayer::Scrape, "scrape"}, {lab::LinkLayer::Alert, "alert"}, {lab::LinkLayer::Gossip, "gossip"},
         {lab::LinkLayer::Notification, "notification"}, {lab::LinkLayer::Write, "write"}}};
 
-/// The one of `all` with that name; one of a later version is the last.
+/// Returns the element of `values` called `name`, or `fallback` for an unknown name, such as one from a later version.
 template <typename Value, std::size_t Count>
 Value named(
     const std::array<Value, Count>& all, std::string_view (*nameOf)(Value), const std::string& name, Value otherwise)
@@ -97,7 +97,7 @@ lab::SnapshotPtr snapshotOf(const classroom::Picture& picture)
         lab::NodeView node;
         node.name = shownAs(one.name);
         const auto* kind = lab::kindNamed(one.kind);
-        node.kind = kind ? kind->kind : lab::NodeKind::Target; // one of a later version
+        node.kind = kind ? kind->kind : lab::NodeKind::Target; // fallback for a kind from a later version
         node.state = named(pictureStates, &lab::nodeStateName, one.state, lab::NodeState::Running);
         node.stateText = shownAs(one.about);
         node.stateSince = snapshot->now;

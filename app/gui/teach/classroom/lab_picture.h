@@ -1,15 +1,17 @@
 #pragma once
 
+// Converts between a lab snapshot and the reduced preview that a student sends to a watching teacher.
+
 #include "classroom/picture.h"
 #include "exercise/snapshot.h"
 
 namespace halab::app {
 
-/// What a teacher sees of a lab who looks at it: the picture, the last sentence and the checks of the current step.
-/// Nothing of the nodes' files, and nothing that was typed.
+/// Returns what a watching teacher may see of a lab: the topology, the latest narration and the checks of the current
+/// step. It includes no node files and nothing that the student typed.
 classroom::Picture pictureOf(const lab::Snapshot& snapshot, bool isPaused);
 
-/// The same for a view on the teacher's side. All texts are somebody else's, and safe to be shown.
+/// Converts a received preview to a snapshot for the teacher's views. Its texts are untrusted and are sanitized here.
 lab::SnapshotPtr snapshotOf(const classroom::Picture& picture);
 
 } // namespace halab::app

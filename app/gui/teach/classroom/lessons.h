@@ -8,29 +8,32 @@
 
 namespace halab::app {
 
-/// What the teacher's window knows of every exercise that somebody in the class has open, by its id.
+/// Gives the teacher's window the Lesson for any exercise that a student has open, by lab ID. Lessons are loaded on
+/// demand and cached.
 class Lessons {
 public:
-    /// Its exercises are read anew: a teacher's own may have come, gone or changed.
+    /// Sets the available labs and clears the cache, because the teacher's own labs may have been added, removed or
+    /// changed.
     void setCourse(const QList<LabInfo>& labs);
-    /// One that the class was given. It stays as it was then.
+    /// Stores a lesson that was assigned to the class. It is never evicted or reloaded.
     void put(const Lesson& lesson) { m_given[lesson.id] = lesson; }
 
-    /// One that is not installed here has its id as its title.
+    /// Returns the lesson of `lab`. If the lab is not installed here, the lesson is empty and has the ID as its title.
     const Lesson& of(const std::string& lab) const;
-    /// The same as the start page has it; null if it is not installed here.
+    /// Returns the course entry of `lab`, or nullptr if it is not installed here.
     const LabInfo* info(const std::string& lab) const;
 
 private:
-    static constexpr std::size_t readMax = 200; ///< students name them
+    static constexpr std::size_t readMax = 200; ///< The cache is limited because the IDs come from students.
 
     QList<LabInfo> m_course;
     std::map<QString, Lesson> m_given;
     mutable std::map<QString, Lesson> m_read;
 };
 
-/// What was answered, in the exercise's words instead of an id.
+/// Returns the display text of the answer `value`, or `value` itself if the question defines none.
 QString answerText(const Lesson& lesson, const std::string& question, const std::string& value);
+/// Returns the question with this ID, or nullptr.
 const Lesson::Question* questionOf(const Lesson& lesson, const std::string& id);
 
 } // namespace halab::app

@@ -7,14 +7,14 @@ namespace halab::app {
 
 class ClassDesk;
 
-/// The day in two lines, for the teacher's page and for the wall.
+/// The current and the next item of the day's plan, formatted for the class page and the projector view.
 struct NowAndNext {
-    QString title; ///< "Lose one Prometheus", or "Break"
-    QString until; ///< "until 10:28"; empty where nobody knows
-    QString now; ///< both
-    QString next; ///< "Next: Break, 10:28"; empty: nothing is planned
-    double share = 0; ///< of the time that is over, 0 to 1
-    bool isLate = false; ///< by a minute or more
+    QString title; ///< Title of the current item, such as "Lose one Prometheus" or "Break".
+    QString until; ///< For example "until 10:28"; empty if the end is unknown.
+    QString now; ///< The title together with the end time or the overrun.
+    QString next; ///< For example "Next: Break, 10:28"; empty if nothing more is planned.
+    double share = 0; ///< Elapsed part of the current item's planned time, from 0 to 1.
+    bool isLate = false; ///< The current item has overrun by a minute or more.
     bool isBreak = false, isBreakNext = false;
 };
 

@@ -42,7 +42,7 @@ OpenClassDialog::OpenClassDialog(const QString& exercise, const QList<InterfaceA
         tr("Students join from their own machines. You see the progress of each student, and you can help."));
     m_address->setObjectName(QStringLiteral("classAddress"));
     m_address->addItem(tr("127.0.0.1, this machine only"));
-    for (const auto& one : others) { // that of the way to everywhere else comes first, if there is one
+    for (const auto& one : others) { // the interface of the default route, if any, comes first
         const bool isUsual = one.isDefault || !others.front().isDefault;
         m_addresses << one.address;
         const auto address = shownLine(one.address.toString());

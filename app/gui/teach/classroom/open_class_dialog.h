@@ -13,8 +13,8 @@ namespace halab::app {
 class ReachCheck;
 class WrapLabel;
 
-/// Asks on which address a class is opened, and says who can reach it there. At first that is nobody but this machine.
-/// Whether others really reach it can be tested (reach_check.h).
+/// Asks the teacher for the address on which to host a class, and explains who can connect to it. The default is
+/// loopback only. A ReachCheck lets the teacher test the access from another machine.
 class OpenClassDialog : public QDialog {
     Q_OBJECT
 
@@ -22,8 +22,8 @@ public:
     OpenClassDialog(const QString& exercise, const QList<InterfaceAddress>& others, QWidget* parent = nullptr);
 
     SocketAddress address() const;
-    void propose(const SocketAddress& address); ///< where students look for a class that goes on
-    void showFault(const QString& why); ///< and stays open
+    void propose(const SocketAddress& address); ///< Preselects `address`, at which students expect a resumed class.
+    void showFault(const QString& why); ///< Shows an error and keeps the dialog open.
 
 Q_SIGNALS:
     void openWanted();

@@ -6,8 +6,8 @@ namespace halab::app {
 
 class WrapLabel;
 
-/// Tells the teacher that browsers cannot join and why, and lets her name the folder of the page. Hidden where all is
-/// well.
+/// Warns the teacher that browsers cannot join because HA Lab's web build is missing, and offers to choose its folder.
+/// Hidden if the web build is found.
 class PageNotice : public QFrame {
     Q_OBJECT
 
@@ -15,7 +15,7 @@ public:
     explicit PageNotice(QWidget* parent = nullptr);
 
     void refresh();
-    /// Keeps the folder if it has the whole page, and else says what it lacks.
+    /// Saves `folder` as the location of the web build if it is complete, and otherwise shows what is missing.
     void name(const QString& folder);
 
 Q_SIGNALS:

@@ -37,7 +37,8 @@ QLabel* planHeading(const QString& text, QWidget* parent)
     return label;
 }
 
-/// In place of all that has not begun.
+/// Replaces the items of `plan` that have not started with those of `day`, skipping duplicate exercises and redundant
+/// breaks.
 void planFrom(const QList<WayInfo::Item>& day, DayPlan& plan)
 {
     while (plan.hasNext())
@@ -172,7 +173,7 @@ QWidget* PlanDialog::makeChoice(const CourseInfo& course)
     return box;
 }
 
-/// Each day of each way is a plan to start from.
+/// Creates the combo box that offers each day of each course track as a plan template.
 QWidget* PlanDialog::makeWays(const CourseInfo& course, QWidget* parent)
 {
     auto* ways = new ComboBox(parent);
@@ -220,7 +221,7 @@ QWidget* PlanDialog::makePlan()
     return box;
 }
 
-/// For the chosen row, and one that adds a row.
+/// Creates the controls that edit the selected row, and the button that adds a break.
 QWidget* PlanDialog::makeTools()
 {
     auto* box = new QWidget(this);
@@ -253,7 +254,7 @@ QWidget* PlanDialog::makeTools()
     auto* pause = new QPushButton(tr("Add a &break"), box);
     pause->setObjectName(QStringLiteral("planBreak"));
     connect(pause, &QPushButton::clicked, this, [this] {
-        // Behind the chosen row.
+        // Insert after the selected row.
         const int place = std::min(this->row() + 1, m_model->rowCount());
         change(
             [place](DayPlan& plan) {
@@ -287,7 +288,6 @@ void PlanDialog::move(int by)
     change({}, to);
 }
 
-/// `row` is chosen afterwards.
 void PlanDialog::change(const std::function<void(DayPlan&)>& command, int row)
 {
     if (command)

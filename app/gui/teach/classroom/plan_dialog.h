@@ -18,7 +18,7 @@ class PlanModel;
 class Stepper;
 class WrapLabel;
 
-/// The plan of a course day: the exercises to choose from, and beside them what was chosen, with times.
+/// Edits the plan of a course day. Shows the available exercises next to the planned items and their times.
 class PlanDialog : public QDialog {
     Q_OBJECT
 
@@ -26,7 +26,7 @@ public:
     PlanDialog(const CourseInfo& course, const DayPlan& plan, QWidget* parent = nullptr);
 
     DayPlan plan() const;
-    void accept() override; ///< only with a time to start at
+    void accept() override; ///< Closes the dialog only if the start time is valid.
 
 private:
     QWidget* makeHead();
@@ -35,6 +35,7 @@ private:
     QWidget* makePlan();
     QWidget* makeTools();
     void choose(const LabInfo& lab, bool isWanted);
+    /// Applies `command` to the plan and then selects `row`.
     void change(const std::function<void(DayPlan&)>& command, int row);
     void move(int by);
     void refresh();
@@ -43,7 +44,7 @@ private:
     PlanModel* m_model;
     QLineEdit* m_course = nullptr;
     QLineEdit* m_start = nullptr;
-    QMap<QString, QCheckBox*> m_labs; ///< by id
+    QMap<QString, QCheckBox*> m_labs; ///< Keyed by lab ID.
     QTableView* m_table = nullptr;
     Stepper* m_minutes = nullptr;
     QToolButton* m_up = nullptr;
@@ -52,7 +53,7 @@ private:
     WrapLabel* m_sum = nullptr;
 };
 
-/// "9:00", "9.30", "0915" or "9"; invalid for anything else.
+/// Parses a time such as "9:00", "9.30", "0915" or "9". Returns an invalid QTime for anything else.
 QTime timeTyped(const QString& text);
 
 } // namespace halab::app

@@ -87,7 +87,7 @@ Qt::ItemFlags PlanModel::flags(const QModelIndex& index) const
 {
     const auto usual = QAbstractTableModel::flags(index);
     if (!index.isValid())
-        return usual | Qt::ItemIsDropEnabled; // between two rows, or behind the last
+        return usual | Qt::ItemIsDropEnabled; // between two rows, or after the last
     return index.row() < m_plan.next() ? usual : usual | Qt::ItemIsDragEnabled;
 }
 

@@ -9,7 +9,8 @@
 
 namespace halab::app {
 
-/// The plan as rows: when, what, how long. A row can be dragged to another place, as far as it has not begun.
+/// Table model of a DayPlan, with columns for start time, title and duration. Items that have not started can be
+/// reordered by dragging.
 class PlanModel : public QAbstractTableModel {
     Q_OBJECT
 
@@ -19,9 +20,10 @@ public:
     PlanModel(const QList<LabInfo>& labs, const DayPlan& plan, QObject* parent = nullptr);
 
     const DayPlan& plan() const { return m_plan; }
+    /// Applies `command` to the plan and resets the model.
     void change(const std::function<void(DayPlan&)>& command);
 
-    /// Its lab has gone, or cannot be played any more.
+    /// Returns true if the item's lab no longer exists or cannot be played.
     bool isMissing(const PlanItem& item) const;
 
     int rowCount(const QModelIndex& parent = {}) const override;
@@ -36,7 +38,7 @@ public:
         const QMimeData* data, Qt::DropAction action, int row, int column, const QModelIndex& parent) override;
 
 Q_SIGNALS:
-    void moved(int row); ///< to this place
+    void moved(int row); ///< Emitted after a drag, with the item's new row.
 
 private:
     QString textOf(int row, int column) const;
@@ -45,7 +47,7 @@ private:
     DayPlan m_plan;
 };
 
-/// What an item is called: its exercise's title, or that it is a break.
+/// Returns the title of the item's exercise, marked if it is missing or broken, or "Break".
 QString planTitle(const PlanItem& item, const QList<LabInfo>& labs);
 
 } // namespace halab::app

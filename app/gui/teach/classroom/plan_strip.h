@@ -9,7 +9,7 @@ namespace halab::app {
 class ClassDesk;
 class WrapLabel;
 
-/// What the class does now and until when, what comes next, and the button that begins it.
+/// Shows the teacher the current plan item with its end time, the next item, and a button to start that.
 class PlanStrip : public QFrame {
     Q_OBJECT
 
@@ -18,7 +18,7 @@ public:
 
 Q_SIGNALS:
     void nextWanted();
-    void planWanted(); ///< to make or change it
+    void planWanted();
 
 private:
     void refresh();

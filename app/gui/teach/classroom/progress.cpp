@@ -8,7 +8,7 @@ namespace halab::app {
 
 namespace {
 
-/// Only time can decide it.
+/// Returns true if the check is undecided and only waits for time to pass.
 bool isWaitedFor(const lab::CheckView& check)
 {
     return check.running && check.verdict == lab::Verdict::Unknown && check.left > Duration::zero();
@@ -29,7 +29,7 @@ classroom::Progress progressOf(const lab::GuideView& guide)
     if (guide.isCluster || !guide.ready)
         return progress;
     progress.steps = int(guide.steps.size());
-    // A lab that plays the finished steps again is starting.
+    // A lab that is replaying finished steps is reported as starting (-1).
     progress.step = guide.isCatchingUp() ? -1 : guide.finished ? progress.steps : guide.currentStep;
     progress.points = guide.score;
     progress.isWaiting = guide.mode != lab::LabMode::Student;
@@ -40,7 +40,7 @@ classroom::Progress progressOf(const lab::GuideView& guide)
             progress.passed += int(check.verdict == lab::Verdict::Pass);
             progress.isWaiting = progress.isWaiting || (int(i) == guide.currentStep && isWaitedFor(check));
             for (const auto& question : check.questions)
-                if (!question.answer.empty() && !step.solved) // else the lab has answered
+                if (!question.answer.empty() && !step.solved) // in a solved step, the answers are the lab's own
                     progress.answers[question.id] = {.value = question.answer,
                         .isRight = isRight(step, check, question),
                         .wrong = check.wrongAnswers};

@@ -1,11 +1,13 @@
 #pragma once
 
+// Converts the state of a student's guide into the progress report for the teacher.
+
 #include "classroom/messages.h"
 #include "exercise/guide_view.h"
 
 namespace halab::app {
 
-/// What a class's teacher is told of a lab: nothing of its nodes, and nothing that was typed but the answers.
+/// Returns the progress to report. It contains nothing about the nodes, and no typed text except answers.
 classroom::Progress progressOf(const lab::GuideView& guide);
 
 } // namespace halab::app

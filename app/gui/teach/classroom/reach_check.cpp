@@ -78,7 +78,7 @@ void ReachCheck::arrived(const IpAddress& from, bool isOther)
             .arg(shownLine(from.toString())));
 }
 
-/// The test goes on: what was wrong may be mended meanwhile.
+/// The test keeps running, so that the teacher can fix the problem and try again.
 void ReachCheck::advise()
 {
     say("",

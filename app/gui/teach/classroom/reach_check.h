@@ -1,7 +1,7 @@
 #pragma once
 
-// Finds out before the lesson whether students will reach this machine: the teacher opens an address on a phone, and
-// sees here that it has arrived. If it does not, this says what to look for.
+// Tests before a lesson whether students can reach this machine. The teacher opens a URL on a phone, and this widget
+// confirms the request. If none arrives, it shows troubleshooting advice.
 
 #include "host/world.h"
 
@@ -27,11 +27,11 @@ public:
     explicit ReachCheck(QWidget* parent = nullptr);
     ~ReachCheck() override;
 
-    /// Where the class will be. Ends a check of another address.
+    /// Sets the address at which the class will be hosted. Stops a test of another address.
     void setAddress(const SocketAddress& address);
-    /// The address is free again, for the class itself.
+    /// Stops the test and releases its port for the class.
     void stop();
-    /// How long to wait for the other device before giving advice.
+    /// Sets how long to wait for the other device before showing advice.
     void setPatience(int ms) { m_patience.setInterval(ms); }
 
 private:

@@ -11,7 +11,7 @@ namespace halab::app {
 
 namespace {
 
-// In letters.
+// In characters.
 constexpr qreal cardWide = 12.7, cardHigh = 8.6, briefHigh = 6.6, edge = 1.0;
 constexpr int barsMax = 12;
 
@@ -119,7 +119,7 @@ void SeatCard::paintEvent(QPaintEvent* /*event*/)
     paintState(painter, QRectF(inside.left(), inside.bottom() - high, inside.width(), high));
 }
 
-/// Green is done, blue is now. Very many steps become one bar.
+/// Draws one bar per step: green if finished, blue if current. Beyond stepBarsMax, several steps share a bar.
 void SeatCard::paintSteps(QPainter& painter, const QRectF& row) const
 {
     const auto& colors = Theme::instance().colors();

@@ -6,7 +6,7 @@
 
 namespace halab::app {
 
-/// One seat of the class: who, how far, and whether help is needed.
+/// A selectable card that shows one student's name, progress and whether they need help.
 class SeatCard : public QAbstractButton {
     Q_OBJECT
 
@@ -16,9 +16,9 @@ public:
     void show(const SeatView& seat);
     using QWidget::show;
     const SeatView& seat() const { return m_seat; }
-    /// Without the name of the step: there are many.
+    /// Compact cards omit the step title. They are used for large classes.
     void setBrief(bool on);
-    static QSize sizeForText(bool isBrief); ///< grows with the text
+    static QSize sizeForText(bool isBrief); ///< Returns the size of a card at the current text size.
 
     QSize sizeHint() const override { return sizeForText(m_isBrief); }
 

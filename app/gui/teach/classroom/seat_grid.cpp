@@ -46,7 +46,7 @@ void SeatGrid::show(const QList<SeatView>& seats)
     const auto& known = m_drag.hasBegun ? m_drag.before : m_order;
     if (order == known)
         return;
-    m_drag = {}; // somebody came or went meanwhile
+    m_drag = {}; // cancel the drag: a student has joined or left
     for (auto card = m_cards.begin(); card != m_cards.end();) {
         if (!order.contains(card.key())) {
             delete *card;
@@ -59,7 +59,6 @@ void SeatGrid::show(const QList<SeatView>& seats)
     place();
 }
 
-/// Over thirty seats the cards lose the name of the step.
 QRect SeatGrid::placeAt(int index) const
 {
     const int high = SeatCard::sizeForText(m_isBrief).height(),
@@ -138,7 +137,7 @@ bool SeatGrid::step(int seat, const QKeyEvent& key)
     return true;
 }
 
-/// True: the card is on its way, and its button is not meant.
+/// Returns true if the card is being dragged, in which case its button must not receive the event.
 bool SeatGrid::follow(SeatCard& card, const QMouseEvent& mouse)
 {
     if (m_drag.seat != card.seat().number || !mouse.buttons().testFlag(Qt::LeftButton))
@@ -149,7 +148,7 @@ bool SeatGrid::follow(SeatCard& card, const QMouseEvent& mouse)
             return false;
         m_drag.hasBegun = true;
         m_drag.before = m_order;
-        card.setDown(false); // no click comes of it
+        card.setDown(false); // suppresses the click
         card.raise();
         card.setCursor(Qt::ClosedHandCursor);
     }

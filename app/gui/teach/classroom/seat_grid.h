@@ -13,9 +13,9 @@ namespace halab::app {
 
 class SeatCard;
 
-/// The seats of the class in rows. Cards change in place, so that the one with the keyboard keeps it. A click chooses
-/// one seat, with Ctrl several; arrows go from seat to seat. A card is dragged to where the seat stands in the room, or
-/// goes there with Ctrl and the arrows; Esc puts back what is dragged.
+/// Shows the class's seats as a grid of cards. Cards are updated in place, so the focused one keeps the focus. A click
+/// selects one seat and Ctrl+click several; the arrow keys move between seats. Dragging or Ctrl+arrow moves a card to
+/// match the seating in the room, and Esc cancels a drag.
 class SeatGrid : public QWidget {
     Q_OBJECT
 
@@ -30,8 +30,9 @@ public:
 
 Q_SIGNALS:
     void chosenChanged();
-    void moveWanted(int seat, int other); ///< to the other's place
-    void cardReached(QWidget* card); ///< by the keyboard or a drag: it should be in sight
+    void moveWanted(int seat, int other); ///< Asks to move `seat` to the position of seat `other`.
+    /// Emitted when the keyboard or a drag moves to `card`, which should be scrolled into view.
+    void cardReached(QWidget* card);
 
 protected:
     void resizeEvent(QResizeEvent* event) override;
@@ -41,24 +42,26 @@ private:
     void place();
     void press(int seat);
     bool step(int seat, const QKeyEvent& key);
-    // A drag, from the press to the release.
+    // Drag handling, from mouse press to release.
     bool follow(SeatCard& card, const QMouseEvent& mouse);
+    /// Moves the dragged seat to the cell at `at` and shifts the other cards.
     void makeRoom(const QPoint& at);
     void drop(bool isWanted);
     QRect placeAt(int index) const;
 
     QMap<int, SeatCard*> m_cards;
+    /// Seat numbers in display order, and those that are selected.
     QList<int> m_order, m_chosen;
     int m_columns = 1;
-    bool m_isBrief = false; ///< the cards of a large class
+    bool m_isBrief = false; ///< True for a large class.
 
     struct Drag {
         int seat = 0;
-        QPoint grip; ///< within the card
+        QPoint grip; ///< Position of the mouse press within the card.
         bool hasBegun = false;
-        QList<int> before; ///< the order, as it was
+        QList<int> before; ///< The seat order before the drag.
     };
-    Drag m_drag; ///< of no seat: nothing is dragged
+    Drag m_drag; ///< Its seat is 0 if nothing is being dragged.
 };
 
 } // namespace halab::app

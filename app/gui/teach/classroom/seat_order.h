@@ -6,14 +6,14 @@
 
 namespace halab::app {
 
-/// Where the seats stand in the room, as the teacher has put them: kept as long as the class is open, also for who is
-/// gone or filtered out.
+/// The seating order that the teacher has arranged. It lasts while the class is open, and includes students who are
+/// offline or filtered out.
 class SeatOrder {
 public:
     void clear() { m_seats.clear(); }
-    /// Who has no place yet gets the last one.
+    /// Sorts `seats` into the seating order. New seats are added at the end.
     void arrange(QList<SeatView>& seats);
-    /// To the place of `other`; those between the two make room.
+    /// Moves `seat` to the position of `other`, shifting the seats in between.
     void move(int seat, int other);
 
 private:

@@ -51,7 +51,7 @@ SeatPanel::SeatPanel(const Lessons& lessons, QWidget* parent)
     names->setSpacing(2);
     m_name->setFont(Theme::font(1.15, QFont::DemiBold));
     m_name->setObjectName(QStringLiteral("seatName"));
-    for (auto* label : {m_name, m_place, m_notes}) // what students typed stays a text
+    for (auto* label : {m_name, m_place, m_notes}) // never interpret student input as markup
         label->setTextFormat(Qt::PlainText);
     m_place->setProperty("role", "muted");
     names->addWidget(m_name);
@@ -105,7 +105,7 @@ QWidget* SeatPanel::makeHints()
     column->addLayout(row);
     column->addWidget(m_sendStuck, 0, Qt::AlignRight);
     connect(m_own, &QLineEdit::textEdited, this, [this] {
-        if (auto* chosen = m_hints->checkedButton()) { // one's own words count
+        if (auto* chosen = m_hints->checkedButton()) { // a typed hint overrides the selected one
             m_hints->setExclusive(false);
             chosen->setChecked(false);
             m_hints->setExclusive(true);
@@ -241,7 +241,7 @@ void SeatPanel::showSeveral(const classroom::Roster& roster)
     m_place->setText(names.join(QStringLiteral(", ")));
 }
 
-/// The exercise's own, of the step where the seat is.
+/// Lists the exercise's predefined hints for `step`.
 void SeatPanel::offerHints(int step)
 {
     if (step == m_step)

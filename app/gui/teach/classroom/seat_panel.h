@@ -1,6 +1,7 @@
 #pragma once
 
-// What can be done for the chosen seats: see what they did, send a hint or a step, pause them.
+// The teacher's side panel for the selected seats. It shows their recent activity, and can send a hint, move them to a
+// step or pause them.
 
 #include "classroom/roster.h"
 #include "gui/teach/classroom/lessons.h"
@@ -21,7 +22,7 @@ class SeatPanel : public QFrame {
     Q_OBJECT
 
 public:
-    /// `lessons` have to live as long.
+    /// `lessons` must outlive the panel.
     explicit SeatPanel(const Lessons& lessons, QWidget* parent = nullptr);
 
     void setLesson(const Lesson& lesson);
@@ -31,6 +32,7 @@ public:
 
 Q_SIGNALS:
     void hintWanted(const QList<int>& seats, const QString& text);
+    /// Asks to restart the exercise of `seats` at `step`.
     void stepWanted(const QList<int>& seats, int step);
     void freezeWanted(const QList<int>& seats, bool on);
     void removeWanted(int seat);
@@ -46,8 +48,9 @@ private:
 
     const Lessons& m_lessons;
     Lesson m_lesson;
-    QList<int> m_chosen, m_stuckHere; ///< at the step of the first chosen one
-    int m_step = -2; ///< whose hints are offered
+    /// The selected seats, and all seats that are stuck at the same step as the first of them.
+    QList<int> m_chosen, m_stuckHere;
+    int m_step = -2; ///< The step whose hints are listed; -2 forces a rebuild.
     bool m_areFrozen = false;
 
     WrapLabel* m_name;

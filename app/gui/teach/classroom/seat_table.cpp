@@ -52,7 +52,7 @@ QString SeatModel::text(const SeatView& seat, int column)
     }
 }
 
-/// Who needs help comes first, and of those who has waited longest.
+/// The State column puts students who need help first, longest wait first.
 QVariant SeatModel::sortedBy(const SeatView& seat, int column)
 {
     using enum SeatView::State;
@@ -73,7 +73,7 @@ QVariant SeatModel::sortedBy(const SeatView& seat, int column)
     }
 }
 
-/// Numbers stand below each other.
+/// Numbers are right-aligned.
 int SeatModel::alignmentOf(int column)
 {
     return int((column == Number || column == Points ? Qt::AlignRight : Qt::AlignLeft) | Qt::AlignVCenter);
@@ -130,9 +130,10 @@ SeatTable::SeatTable(QWidget* parent)
     setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
     verticalHeader()->setSectionResizeMode(QHeaderView::Fixed);
     horizontalHeader()->setSectionResizeMode(QHeaderView::ResizeToContents);
-    for (const int column : {SeatModel::Name, SeatModel::Step, SeatModel::Lately}) // what may be long shares the rest
+    // columns with long texts share the remaining width
+    for (const int column : {SeatModel::Name, SeatModel::Step, SeatModel::Lately})
         horizontalHeader()->setSectionResizeMode(column, QHeaderView::Stretch);
-    horizontalHeader()->setSortIndicatorClearable(true); // a third click: as they sit
+    horizontalHeader()->setSortIndicatorClearable(true); // a third click restores the seating order
     horizontalHeader()->setSortIndicator(-1, Qt::AscendingOrder);
     setSortingEnabled(true);
     connect(selectionModel(), &QItemSelectionModel::selectionChanged, this, &SeatTable::tellChosen);
@@ -140,7 +141,7 @@ SeatTable::SeatTable(QWidget* parent)
     fit();
 }
 
-/// As high as its rows.
+/// Makes the table exactly as tall as its rows.
 void SeatTable::fit()
 {
     const int row = QFontMetrics(Theme::font()).height() + 11;
@@ -157,7 +158,7 @@ void SeatTable::show(const QList<SeatView>& seats)
         m_model->show(seats);
     }
     fit();
-    if (const auto row = this->seats().indexOf(before); row >= 0 && !currentIndex().isValid()) // the rows are new
+    if (const auto row = this->seats().indexOf(before); row >= 0 && !currentIndex().isValid()) // the model was reset
         selectionModel()->setCurrentIndex(m_sorted->index(int(row), 0), QItemSelectionModel::NoUpdate);
     choose(std::exchange(m_chosen, {}));
 }
@@ -204,7 +205,7 @@ void SeatTable::currentChanged(const QModelIndex& current, const QModelIndex& pr
         Q_EMIT rowReached(visualRect(current).translated(0, horizontalHeader()->height()));
 }
 
-/// Letters are the page's: a table would look for names that begin so.
+/// Leaves printable keys to the page's shortcuts, instead of using them for the table's keyboard search.
 void SeatTable::keyPressEvent(QKeyEvent* event)
 {
     const bool isLetter = !event->text().isEmpty() && event->text().front().isPrint() && event->key() != Qt::Key_Space;
@@ -216,10 +217,10 @@ void SeatTable::keyPressEvent(QKeyEvent* event)
         QTableView::keyPressEvent(event);
 }
 
-/// A narrow one has room for what the teacher looks for: what they did lately is in the tooltip, too.
+/// Hides the recent activity in a narrow table. The tooltip still shows it.
 void SeatTable::resizeEvent(QResizeEvent* event)
 {
-    constexpr int wideFrom = 60; // letters
+    constexpr int wideFrom = 60; // in characters
     setColumnHidden(SeatModel::Lately, width() < wideFrom * Theme::letter());
     QTableView::resizeEvent(event);
 }

@@ -1,7 +1,8 @@
 #pragma once
 
-// The class as a table: the full twin of the cards, for many seats, for a keyboard and for who does not see them. A
-// click on a column sorts by it, a third one seats them as they sit; the menu key offers the same.
+// The class as a table. It is a complete alternative to the cards, for large classes, keyboard users and screen
+// readers. Clicking a column header sorts by it, and a third click restores the seating order. The context menu offers
+// the same.
 
 #include "gui/teach/classroom/seat_view.h"
 
@@ -12,6 +13,7 @@ class QSortFilterProxyModel;
 
 namespace halab::app {
 
+/// Table model with one row per seat.
 class SeatModel : public QAbstractTableModel {
     Q_OBJECT
 
@@ -22,6 +24,7 @@ public:
     using QAbstractTableModel::QAbstractTableModel;
 
     void show(const QList<SeatView>& seats);
+    /// Returns the seat number in `row`, or 0 if there is no such row.
     int seatAt(int row) const { return row >= 0 && row < m_seats.size() ? m_seats[row].number : 0; }
 
     int rowCount(const QModelIndex& parent = {}) const override { return parent.isValid() ? 0 : int(m_seats.size()); }
@@ -37,6 +40,7 @@ private:
     QList<SeatView> m_seats;
 };
 
+/// The sortable view of a SeatModel.
 class SeatTable : public QTableView {
     Q_OBJECT
 
@@ -46,11 +50,12 @@ public:
     void show(const QList<SeatView>& seats);
     using QWidget::show;
     void choose(const QList<int>& seats);
-    QList<int> seats() const; ///< from the top, as they are sorted
+    QList<int> seats() const; ///< Returns the seat numbers in display order.
 
 Q_SIGNALS:
     void chosenChanged(const QList<int>& seats);
-    void rowReached(const QRect& row); ///< by the keyboard: it should be in sight
+    /// Emitted when the keyboard moves to `row`, which should be scrolled into view.
+    void rowReached(const QRect& row);
 
 protected:
     void keyPressEvent(QKeyEvent* event) override;
@@ -67,7 +72,7 @@ private:
     SeatModel* m_model;
     QSortFilterProxyModel* m_sorted;
     QList<int> m_chosen;
-    bool m_isTold = false; ///< what to choose, by others
+    bool m_isTold = false; ///< True while the selection is changed by code, which must not emit selectedSeatsChanged().
 };
 
 } // namespace halab::app

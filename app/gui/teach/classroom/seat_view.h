@@ -8,32 +8,37 @@
 
 namespace halab::app {
 
-/// A seat as the teacher's window shows it. Names and answers come from students: they are texts here, and stay texts.
+/// The display data of one seat in the teacher's window. Names and answers come from students and must be shown as
+/// plain text only.
 struct SeatView {
+    /// Frozen means paused by the teacher. Blocked means that the student has not been able to open the class's
+    /// exercise.
     enum class State { Working, Stuck, Done, Frozen, Gone, Elsewhere, Hindered };
 
     int number = 0;
     QString name = {};
     int points = 0, step = -1, steps = 0;
-    QString title = {}; ///< of its step, or what else there is to say
+    QString title = {}; ///< Title of the current step, or a status text if that does not apply.
     State state = State::Working;
-    int minutes = 0; ///< since when it is stuck or gone
-    QStringList lately = {}; ///< the last three things that it did
-    bool isDone = false; ///< with the exercise of the class, whatever the state is
-    bool isCounted = false; ///< step and points are of that exercise
+    int minutes = 0; ///< How long the student has been stuck or offline.
+    QStringList lately = {}; ///< The student's last three actions.
+    bool isDone = false; ///< The student has finished the class's exercise, regardless of `state`.
+    bool isCounted = false; ///< `step` and `points` refer to the class's exercise.
 
     bool operator==(const SeatView&) const = default;
     bool needsHelp() const { return state == State::Stuck || state == State::Hindered; }
-    QString stateText() const; ///< "stuck for 6 min"; empty where it works
-    QString spoken() const; ///< "seat 9, Anna, step 3 of 4, 70 points, stuck for 6 min"
+    QString stateText() const; ///< Returns a text such as "stuck for 6 min", or an empty string for State::Working.
+    /// Returns a text for screen readers, such as "seat 9, Anna, step 3 of 4, 70 points, stuck for 6 min".
+    QString spoken() const;
 };
 
 SeatView seatViewOf(const classroom::Seat& seat, const classroom::Task& task, const Lessons& lessons, Time now);
 
-/// Why a student who is here has not opened the exercise of the class; empty if she has, or may be about to.
+/// Returns why a connected student has not opened the class's exercise. Returns an empty string if they have, or may be
+/// about to.
 QString hindranceText(const classroom::Seat& seat, const classroom::Task& task, Time now);
 
-/// One thing that a seat did, in the words of the exercise in which it was; without its time.
+/// Formats one entry of a student's activity log with the texts of its exercise, without the timestamp.
 QString noteText(const classroom::Note& note, const Lessons& lessons);
 
 } // namespace halab::app

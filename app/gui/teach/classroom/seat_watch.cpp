@@ -44,7 +44,7 @@ SeatWatch::SeatWatch(QWidget* parent)
     auto* head = new QHBoxLayout;
     head->addLayout(names, 1);
     head->addWidget(m_back, 0, Qt::AlignTop);
-    auto* frame = new QFrame(this); // what is within it is not the teacher's
+    auto* frame = new QFrame(this); // marks the content as the student's
     frame->setProperty("card", "current");
     auto* inside = new QVBoxLayout(frame);
     inside->setContentsMargins(4, 4, 4, 10);
@@ -52,7 +52,7 @@ SeatWatch::SeatWatch(QWidget* parent)
     m_picture->setReadOnly(true);
     m_lab->addWidget(m_picture);
     for (const int column : {NodeModel::Peers, NodeModel::Alerts, NodeModel::Silences})
-        m_table->setColumnHidden(column, true); // a picture does not tell
+        m_table->setColumnHidden(column, true); // the preview lacks this data
     m_lab->addWidget(m_table);
     inside->addWidget(m_lab, 1);
     auto* texts = new QVBoxLayout;
@@ -65,7 +65,7 @@ SeatWatch::SeatWatch(QWidget* parent)
     column->setSpacing(12);
     column->addLayout(head);
     column->addWidget(frame, 1);
-    setFocusProxy(m_back); // there is not always a picture
+    setFocusProxy(m_back); // the topology view may be hidden
     connect(m_back, &QPushButton::clicked, this, &SeatWatch::closeWanted);
     connect(m_picture, &TopologyView::nodeSelected, this, &SeatWatch::choose);
     connect(m_picture, &TopologyView::clusterSelected, this, [this] { choose({}); });

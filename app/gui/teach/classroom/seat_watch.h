@@ -1,7 +1,6 @@
 #pragma once
 
-// A student's lab on the teacher's screen, as it is there now. It can be looked at, node by node, and nothing can be
-// done to it.
+// A live, read-only view of one student's lab on the teacher's screen. Nodes can be selected but not changed.
 
 #include "classroom/roster.h"
 #include "gui/teach/classroom/seat_view.h"
@@ -24,10 +23,10 @@ class SeatWatch : public QFrame {
 public:
     explicit SeatWatch(QWidget* parent = nullptr);
 
-    /// What the roster has of the seat that is looked at.
+    /// Shows the roster's latest preview of the watched seat.
     void show(const classroom::Roster& roster, const SeatView& seat);
     using QWidget::show;
-    void setTable(bool on); ///< the picture's twin for who does not see it
+    void setTable(bool on); ///< Switches between the topology view and its accessible table equivalent.
     TopologyView* picture() const { return m_picture; }
 
 Q_SIGNALS:

@@ -39,7 +39,7 @@ void StepSpread::paintEvent(QPaintEvent* /*event*/)
     const int count = int(m_steps.size()), all = std::accumulate(m_seats.begin(), m_seats.end(), 0);
     constexpr qreal gap = 4;
     const qreal letter = Theme::letter();
-    // Each has room for its number, and the rest is shared by how many are there.
+    // Each segment gets enough space for its number. The rest is divided in proportion to the counts.
     const qreal least = std::min(5 * letter, width() / (2.0 * count));
     const qreal shared = std::max(0.0, width() - gap * (count - 1) - least * count);
     const QFont bold = Theme::font(0.95, QFont::DemiBold), plain = Theme::font(0.95);

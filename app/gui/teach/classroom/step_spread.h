@@ -5,13 +5,13 @@
 
 namespace halab::app {
 
-/// How many seats are at which step: a part of the bar for each, as wide as its share.
+/// A segmented bar that shows how many students are at each step. A segment's width reflects its share of the class.
 class StepSpread : public QWidget {
     Q_OBJECT
 
 public:
     explicit StepSpread(QWidget* parent = nullptr);
-    /// The last one is "Done".
+    /// Sets the title and the number of students for each step. The last entry stands for "Done".
     void set(const QStringList& steps, const QList<int>& seats);
 
     QSize sizeHint() const override;

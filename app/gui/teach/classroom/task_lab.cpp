@@ -7,7 +7,8 @@ namespace halab::app {
 
 namespace {
 
-/// A lab that a teacher could not send is handed out as a folder, and known by its name.
+/// Returns the own-lab ID of a teacher's lab that was not sent, or an empty string for any other task. Such a lab is
+/// handed out as a folder and matched by name.
 QString ownIdOfUnsent(const classroom::Task& task)
 {
     const bool isUnsent = task.isOwn && task.digest.empty();

@@ -1,6 +1,6 @@
 #pragma once
 
-// Which lab of this machine is the one that a class names.
+// Maps between the lab names used in a class and the labs on this machine.
 
 #include "classroom/messages.h"
 #include "gui/learn/course/lab_info.h"
@@ -12,13 +12,14 @@ namespace halab::app {
 
 class LabList;
 
-/// What a teacher's class calls a lab of hers.
+/// Returns the name under which a teacher's lab is assigned to the class.
 QString taskNameOf(const LabInfo& lab);
 
-/// The student's lab for a task, where she needs none from the class.
+/// Returns the student's installed lab for `task`, or std::nullopt if it has to come from the class.
 std::optional<LabInfo> installedLabFor(const LabList& list, const classroom::Task& task);
 
-/// What the class calls the student's lab in this folder, which calls itself `id`.
+/// Returns the name under which the student's lab in `folder` is reported to the class. `id` is the ID in the lab's own
+/// file.
 std::string reportedName(
     const LabList& list, const classroom::Task& task, const QString& folder, const std::string& id);
 

@@ -20,7 +20,7 @@ namespace halab::app {
 
 namespace {
 
-// All sizes are of a projector with 1920 × 1080 dots. From the last row, letters of 36 can be read.
+// All sizes refer to a 1920 × 1080 projector, on which 36-pixel text is readable from the last row.
 constexpr double wallWidth = 1920, wallHeight = 1080;
 constexpr int smallLetters = 38, timeHeight = 14;
 
@@ -45,7 +45,7 @@ WallView::WallView(ClassDesk& desk, QWidget* parent)
     setObjectName(QStringLiteral("classWall"));
     setWindowTitle(tr("Join the class"));
     auto* column = new QVBoxLayout(this);
-    column->setSizeConstraint(QLayout::SetNoConstraint); // its letters follow the screen
+    column->setSizeConstraint(QLayout::SetNoConstraint); // the font sizes follow the screen size
     auto* head = new QHBoxLayout;
     head->addWidget(m_course, 1);
     head->addWidget(m_clock);
@@ -102,7 +102,7 @@ void WallView::open(const QWidget& window)
     const auto* other = otherScreen(window.screen());
     fillScreen(*this, other ? other : window.screen());
     if (other)
-        return raise(); // the teacher goes on typing
+        return raise(); // leave the focus in the teacher's window
     raise();
     activateWindow();
     setFocus();
@@ -119,7 +119,8 @@ void WallView::refresh()
     m_course->setText(m_desk.plan().course.isEmpty() ? tr("HA Lab") : shownLine(m_desk.plan().course));
     m_clock->setText(now.time().toString(QStringLiteral("HH:mm")));
     const auto* lab = m_desk.lessons().info(m_desk.roster().task().lab);
-    m_lead->setText(day.isBreak || (lab && lab->isChallenge) ? QString() : tr("Exercise")); // their titles say it
+    // their titles already say what they are
+    m_lead->setText(day.isBreak || (lab && lab->isChallenge) ? QString() : tr("Exercise"));
     m_title->setText(day.title);
     m_until->setText(day.until);
     m_next->setText(day.next);
@@ -150,7 +151,7 @@ void WallView::arrange()
     setWallLetters(*m_until, Theme::font(1, QFont::DemiBold), 60 * unit);
     setWallLetters(*m_next, Theme::font(), 44 * unit);
     setWallLetters(*m_join, Theme::font(1, QFont::DemiBold), 52 * unit);
-    constexpr int usualCode = 9; // of the usual port
+    constexpr int usualCode = 9; // length of the join code with the default port
     setWallLetters(*m_address, Theme::font(1, QFont::DemiBold), 56 * unit);
     setWallLetters(*m_code, Theme::mono(), (m_code->text().size() > usualCode ? 76 : 116) * unit);
 }
@@ -161,7 +162,7 @@ void WallView::resizeEvent(QResizeEvent* event)
     arrange();
 }
 
-/// The exercise's time runs along the upper edge.
+/// Draws the elapsed part of the planned time as a bar along the top edge.
 void WallView::paintEvent(QPaintEvent* /*event*/)
 {
     const auto& colors = Theme::instance().colors();

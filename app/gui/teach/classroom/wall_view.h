@@ -1,7 +1,7 @@
 #pragma once
 
-// What the class sees on the projector while it works: how to join, the exercise, the clock. No names, no points, no
-// answers.
+// The projector window that the class sees while it works: how to join, the exercise and the clock. It shows no names,
+// points or answers.
 
 #include <QWidget>
 
@@ -20,12 +20,12 @@ class WallView : public QWidget {
 public:
     explicit WallView(ClassDesk& desk, QWidget* parent = nullptr);
 
-    /// On the projector, if there is one beside the screen of `window`; else over that window.
+    /// Shows the view on a screen other than that of `window` if there is one, and otherwise on top of `window`.
     void open(const QWidget& window);
 
 Q_SIGNALS:
     void themeWanted();
-    void closed(); ///< by its user
+    void closed(); ///< Emitted when the user closes the view.
 
 protected:
     void closeEvent(QCloseEvent* event) override;
@@ -51,7 +51,7 @@ private:
     WrapLabel* m_how = nullptr;
     QLabel* m_code = nullptr;
     QLabel* m_count = nullptr;
-    double m_share = 0; ///< of the exercise's time
+    double m_share = 0; ///< Elapsed part of the current item's planned time, from 0 to 1.
 };
 
 } // namespace halab::app

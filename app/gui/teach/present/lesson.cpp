@@ -24,12 +24,14 @@ QString withValues(const std::string& text, const lab::Exercise& exercise)
         const auto value = exercise.values.find(found.captured(1).toStdString());
         const auto put = value == exercise.values.end() ? unknown : shownText(value->second);
         filled.replace(found.capturedStart(), found.capturedLength(), put);
-        found = name.match(filled, found.capturedStart() + put.size()); // a value may name itself
+        // skip the value, which may contain its own placeholder
+        found = name.match(filled, found.capturedStart() + put.size());
     }
     return filled;
 }
 
-/// What a teacher sends: plain sentences, without those that only a run can fill.
+/// Returns `text` as plain sentences for a teacher to send, omitting those with values that are only known during a
+/// run.
 QString sendable(const std::string& text, const lab::Exercise& exercise)
 {
     QStringList whole;

@@ -9,30 +9,31 @@
 
 namespace halab::app {
 
-/// What a teacher's windows know of an exercise before it runs. Texts have the values of its timing; what only a run
-/// can tell is "…".
+/// The static content of an exercise, for the teacher's windows. Placeholders in the texts are filled in for the chosen
+/// timing. Values that are only known during a run appear as "…".
 struct Lesson {
     struct Line {
-        QString key; ///< as the exercise has it
+        QString key; ///< The original text from the exercise, with its placeholders.
         QString text;
     };
 
     QString id, title;
-    QString folder; ///< where it is from
+    QString folder; ///< The lab folder from which it was loaded.
+    /// Planned duration.
     int minutes = 0;
     struct Question {
         QString id, ask, name;
-        QStringList choices; ///< empty: a number
-        QMap<QString, QString> texts; ///< of choices that have an id, by it
-        QStringList right; ///< empty: only a run can tell
-        QString why; ///< what the right answer is told
+        QStringList choices; ///< Empty if the answer is a number.
+        QMap<QString, QString> texts; ///< Display texts of the choices that have an ID, keyed by that ID.
+        QStringList right; ///< Empty if the correct answer depends on the run.
+        QString why; ///< The feedback for the correct answer.
         bool isPrediction = false;
     };
     struct Step {
         QString title;
         QStringList hints;
         QList<Question> questions;
-        bool asksFirst = false; ///< its questions can be answered before anything else is done
+        bool asksFirst = false; ///< The step's questions can be answered before any other action.
     };
     QList<Line> narration;
     QList<Step> steps;
@@ -40,7 +41,7 @@ struct Lesson {
     bool isEmpty() const { return id.isEmpty(); }
 };
 
-/// Of the lab in a folder; empty if it cannot be read.
+/// Loads the lesson of the lab in `folder`. Returns an empty lesson on failure.
 Lesson readLesson(const std::string& folder, const std::string& timing);
 
 } // namespace halab::app

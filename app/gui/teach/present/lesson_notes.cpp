@@ -19,7 +19,7 @@ LessonNotes::Parts readNotes(const QString& path)
     return text ? LessonNotes::partsOf(QString::fromStdString(*text)) : LessonNotes::Parts();
 }
 
-/// An id may come from anybody's lab.
+/// Returns a safe file name for `labId`, which may come from an untrusted lab.
 QString notesFileName(const QString& labId)
 {
     QString name;
@@ -71,7 +71,7 @@ LessonNotes LessonNotes::load(const QString& labFolder, const QString& labId)
     return notes;
 }
 
-/// A heading is one line, and a sentence of an exercise may be several.
+/// Collapses whitespace in the key, because a heading is one line and an exercise's sentence may span several.
 QString LessonNotes::of(const QString& moment) const
 {
     const auto title = moment.simplified();
@@ -82,7 +82,7 @@ Status LessonNotes::write(const QString& moment, const QString& text)
 {
     const auto title = moment.simplified();
     const auto kept = text.trimmed();
-    m_own = readNotes(m_file); // another window or tab may have written
+    m_own = readNotes(m_file); // another window or tab may have changed the file
     if (kept.isEmpty() || kept == m_given.value(title))
         m_own.remove(title);
     else

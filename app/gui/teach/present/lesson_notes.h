@@ -7,18 +7,19 @@
 
 namespace halab::app {
 
-/// A teacher's notes to the moments of an exercise, as one Markdown file: a heading for each moment, in the exercise's
-/// own words, and what belongs to it. `notes.md` beside lab.yaml comes with the lab; what is written here is kept in
-/// the user's own folder, and goes before.
+/// A teacher's speaker notes for an exercise, stored as Markdown with one heading per presentation moment. The heading
+/// is the moment's text in the exercise. A lab can ship notes in `notes.md` next to lab.yaml. The user's edits are
+/// saved in their data folder and take precedence.
 class LessonNotes {
 public:
     static LessonNotes load(const QString& labFolder, const QString& labId);
 
     QString of(const QString& moment) const;
-    /// Keeps it at once. Without a text the lab's own note is there again.
+    /// Saves the note immediately. An empty text restores the lab's own note.
     Status write(const QString& moment, const QString& text);
-    const QString& file() const { return m_file; } ///< where one's own are
+    const QString& file() const { return m_file; } ///< Returns the path of the user's notes file.
 
+    /// Note texts by heading.
     using Parts = QMap<QString, QString>;
     static Parts partsOf(const QString& markdown);
     static QString markdownOf(const Parts& parts);

@@ -10,7 +10,7 @@ void Moments::clear() { *this = Moments(); }
 
 void Moments::add(Moment moment)
 {
-    constexpr int momentsMax = 500; // each keeps its picture
+    constexpr int momentsMax = 500; // each one holds a snapshot
     if (m_all.size() >= momentsMax) {
         m_all.removeFirst();
         m_shown = std::max(0, m_shown - 1);
@@ -43,7 +43,7 @@ bool Moments::back()
 void Moments::keepPicture(const lab::SnapshotPtr& snapshot, const std::vector<MovingGlyph>& messages)
 {
     if (m_isExpecting)
-        return; // it has gone on
+        return; // the lab has resumed
     for (int i = m_stoodSince; i < m_all.size(); ++i) {
         m_all[i].snapshot = snapshot;
         m_all[i].messages = messages;
@@ -67,7 +67,7 @@ int Moments::countInStep() const
 
 Sentence firstSentence(const QString& text)
 {
-    // A capital letter, a mark of code or a number begins the next one: "e.g. this" does not.
+    // The next sentence must start with a capital, a digit, markup or a quote, so "e.g. this" is not split.
     static const QRegularExpression end(QStringLiteral("[.?!]\\s+(?=[\\p{Lu}\\d`*“\"])"));
     const auto plain = text.simplified();
     const auto found = end.match(plain);

@@ -1,5 +1,7 @@
 #pragma once
 
+// The moments of a presentation, which work like its slides, and text helpers for building them.
+
 #include "exercise/snapshot.h"
 #include "gui/session/message_animator.h"
 
@@ -10,84 +12,87 @@
 
 namespace halab::app {
 
-/// A question as a class sees it.
+/// A question as shown to the class on the projector.
 struct AskedQuestion {
     struct Choice {
         QString text;
         int votes = 0;
-        bool isRight = false; ///< and this may be seen
+        bool isRight = false; ///< Set only once the answer has been revealed.
     };
 
-    QString id; ///< empty: nothing is asked
+    QString id; ///< Empty if there is no question.
     QString ask;
-    QStringList facts; ///< what one has to know for it
-    QList<Choice> choices; ///< of a number: those that the class has given
+    QStringList facts; ///< Background information needed to answer.
+    QList<Choice> choices; ///< For a numeric question, the numbers that the class has answered.
     bool isNumber = false;
-    bool isTime = false; ///< the numbers are seconds
-    bool hasVotes = false; ///< the class's answers are shown
+    bool isTime = false; ///< The numbers are durations in seconds.
+    bool hasVotes = false; ///< Whether the class's answers are shown.
 
     QString shown(const Choice& choice) const { return isTime ? choice.text + QStringLiteral(" s") : choice.text; }
 };
 
-/// A place where a lesson stands still: a sentence, and the picture that goes with it.
+/// One point at which a presentation pauses: a sentence, and the lab state shown with it.
 struct Moment {
     enum class Kind {
-        Step, ///< a step begins
-        Question, ///< for the class, before the lab answers it
-        Votes, ///< what the class has answered
-        Happening, ///< what the exercise says about something that happens
-        Answer, ///< why the answer is right
-        Trouble, ///< the lesson does not go on by itself; says how it does
+        Step, ///< A step begins.
+        Question, ///< A question for the class, before the lab answers it.
+        Votes, ///< The class's answers to that question.
+        Happening, ///< The exercise's narration of an event.
+        Answer, ///< The explanation of the correct answer, or a step's result.
+        Trouble, ///< The lesson is stuck, and the text says how to continue.
         End,
     };
 
     Kind kind = Kind::Happening;
     int step = 0;
-    QString text; ///< the sentence
-    QString more = {}; ///< what else belongs to it, in smaller letters
-    QString key = {}; ///< finds the notes for it: the text as the lab has it, without the names of this run
-    AskedQuestion question = {}; ///< stands in the picture's place
+    QString text; ///< The main sentence.
+    QString more = {}; ///< Additional text, shown in a smaller font.
+    QString key = {}; ///< Key of the speaker notes: the lab's original text, without values from this run.
+    AskedQuestion question = {}; ///< If set, shown instead of the topology view.
     lab::SnapshotPtr snapshot = {};
-    std::vector<MovingGlyph> messages = {}; ///< that are held on their way
+    std::vector<MovingGlyph> messages = {}; ///< Messages frozen in mid-flight.
 };
 
-/// The moments that there were, and the one that is shown. What comes while an older one is shown waits its turn.
+/// The moments of a presentation so far, with a cursor at the one being shown. Adding a moment does not move the
+/// cursor, except for the first one and after expectMore().
 class Moments {
 public:
     void clear();
     void add(Moment moment);
-    /// The lab was asked to go on: the next moment that comes is shown at once.
+    /// Makes the cursor jump to the next moment that is added. Called when the lab is told to continue.
     void expectMore() { m_isExpecting = true; }
-    /// False where there is no other.
+    /// Move the cursor by one moment. Return false if there is none in that direction.
     bool forward();
     bool back();
 
     bool isEmpty() const { return m_all.isEmpty(); }
-    /// Nothing newer than the shown one has come.
+    /// Returns true if the newest moment is shown.
     bool isAtEnd() const { return m_shown + 1 >= m_all.size(); }
     const Moment* shown() const { return m_shown < 0 ? nullptr : &m_all[m_shown]; }
     int place() const { return m_shown; }
     const QList<Moment>& all() const { return m_all; }
-    /// While time stands still, messages may come somewhat further: all that wait show where they are.
+    /// Stores the lab state in all moments added during the current pause. Messages can still move a little after time
+    /// has stopped.
     void keepPicture(const lab::SnapshotPtr& snapshot, const std::vector<MovingGlyph>& messages);
 
-    /// Of the shown one among those of its step: from 1, and how many there are by now.
+    /// Returns the one-based position of the shown moment within its step.
     int numberInStep() const;
+    /// Returns how many moments the shown moment's step has so far.
     int countInStep() const;
 
 private:
     QList<Moment> m_all;
     int m_shown = -1;
-    int m_stoodSince = 0; ///< the first one that came in this standstill
+    int m_stoodSince = 0; ///< Index of the first moment added during the current pause.
     bool m_isExpecting = false;
 };
 
-/// The first sentence of a text, and the rest.
+/// A text split into its first sentence and the rest.
 struct Sentence {
     QString first, rest;
 };
 Sentence firstSentence(const QString& text);
-/// A lab's text without its marks of emphasis and code.
+/// Converts a lab's Markdown to one line of plain text, without emphasis, code or list markers.
 QString withoutMarks(QString markdown);
 
 } // namespace halab::app

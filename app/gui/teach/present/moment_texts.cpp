@@ -12,7 +12,7 @@ namespace halab::app {
 
 namespace {
 
-/// Its paragraphs and list entries, as plain text.
+/// Splits Markdown into its paragraphs and list items, as plain text.
 QStringList factsOf(const std::string& markdown)
 {
     static const QRegularExpression border(QStringLiteral("\\n\\s*\\n|\\n(?=\\s*(?:-|\\d+\\.)\\s)"));
@@ -26,7 +26,7 @@ QStringList factsOf(const std::string& markdown)
 Moment toldMoment(Moment::Kind kind, int step, const lab::CheckView& check)
 {
     auto text = firstSentence(withoutMarks(shownText(check.text)));
-    if (constexpr int bare = 9; text.first.size() < bare) { // "Yes.", "Right."
+    if (constexpr int bare = 9; text.first.size() < bare) { // too short to stand alone, such as "Yes." or "Right."
         const auto rest = firstSentence(text.rest);
         text = {.first = text.first + u' ' + rest.first, .rest = rest.rest};
     }
@@ -38,7 +38,7 @@ Moment toldMoment(Moment::Kind kind, int step, const lab::CheckView& check)
 Moment stepMoment(const lab::GuideView& guide, int step)
 {
     const auto& view = guide.steps[std::size_t(step)];
-    const auto blocks = lab::codeBlocksIn(view.text); // a block ends the sentence before it
+    const auto blocks = lab::codeBlocksIn(view.text); // a code block ends the sentence before it
     const auto words = view.text.substr(0, blocks.empty() ? std::string::npos : blocks.front().begin);
     const auto about = firstSentence(withoutMarks(shownText(words)));
     const auto title = shownLine(view.title);

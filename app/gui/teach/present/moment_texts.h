@@ -1,6 +1,6 @@
 #pragma once
 
-// What the exercise's guide says, as moments of a lesson.
+// Builds the moments of a presentation from the texts of the exercise's guide.
 
 #include "gui/teach/present/moment.h"
 
@@ -10,20 +10,22 @@
 
 namespace halab::app {
 
+/// Returns the moment that introduces `step`.
 Moment stepMoment(const lab::GuideView& guide, int step);
-/// What has come of a step, in the words of the check that counts most; nothing where no check says anything.
+/// Returns a step's result, using the text of its passed check with the most points. Returns std::nullopt if no such
+/// check has a text.
 std::optional<Moment> resultMoment(const lab::GuideView& guide, int step);
-/// `key` finds their notes.
+/// Returns one moment per sentence of the exercise's closing text. `key` identifies their speaker notes.
 QList<Moment> endMoments(const lab::GuideView& guide, const QString& key);
 
-/// Null where the step does not ask it.
+/// Returns the check of `step` that asks the question with this ID, or nullptr.
 const lab::CheckView* checkAsking(const lab::StepView& step, const QString& question);
-/// With all that the step says about it.
+/// Returns the moment that asks `question`, with the step's text as background. `index` is the step's index.
 Moment questionMoment(
     const lab::StepView& step, int index, const lab::CheckView& check, const lab::QuestionView& question);
-/// Why the answer is right. `asked`: as the class saw it.
+/// Returns the moment that reveals and explains the correct answer. `asked` is the question as the class last saw it.
 Moment answerMoment(int index, const lab::CheckView& check, const AskedQuestion& asked);
-/// The same question with the class's answers: how many gave which, by the choice's id or its text.
+/// Returns `question` with the class's answers added. `votes` maps a choice's ID or text to its count.
 Moment votesMoment(const Moment& question, const lab::QuestionView& view, const QMap<QString, int>& votes);
 
 } // namespace halab::app

@@ -41,7 +41,7 @@ QString minutesText(double seconds)
     return QStringLiteral("%1:%2").arg(whole / minute).arg(whole % minute, 2, 10, QLatin1Char('0'));
 }
 
-/// "A  Prometheus sent it: 3"
+/// Returns one line per choice, such as "A  Prometheus sent it: 3".
 QStringList choicesOf(const AskedQuestion& question)
 {
     QStringList lines;
@@ -82,7 +82,7 @@ void NotesView::showPicture()
     const auto snapshot = m_presenter.snapshot();
     if (!snapshot)
         return m_picture->clear();
-    constexpr qreal whole = 23, least = 0.65; // letters: lower than that, cards would lie on each other
+    constexpr qreal whole = 23, least = 0.65; // height in characters, below which unscaled cards would overlap
     m_picture->setScale(std::clamp(m_picture->height() / (whole * Theme::letter()), least, 1.0));
     m_picture->showSnapshot(snapshot);
     m_picture->showMessages(m_presenter.messages());
@@ -109,7 +109,7 @@ void NotesView::showMoment()
     const auto* moment = m_presenter.moments().shown();
     m_title->setText(lesson.title);
     if (lesson.id != m_notedLab) {
-        keepEdited(); // they belong to the lab before
+        keepEdited(); // the edits belong to the previous lab
         m_notedLab = lesson.id;
         m_notes = LessonNotes::load(lesson.folder, lesson.id);
         fillSteps();
@@ -119,7 +119,7 @@ void NotesView::showMoment()
         m_sentence->setText(sentence);
         m_sentence->setAccessibleName((QStringList(sentence) + choicesOf(moment ? moment->question : AskedQuestion()))
                                           .join(QStringLiteral("; ")));
-        QAccessibleEvent told(m_sentence, QAccessible::Alert); // once, and from here alone
+        QAccessibleEvent told(m_sentence, QAccessible::Alert); // announced once, and only by this window
         QAccessible::updateAccessibility(&told);
     }
     m_black->setText(m_presenter.isBlack() ? tr("Show again") : tr("Black screen"));
@@ -181,7 +181,6 @@ void NotesView::showList()
                              .arg(moments.numberInStep()));
 }
 
-/// Who has written none gets what the exercise says to a student.
 QString NotesView::defaultNotes() const
 {
     const auto* moment = m_presenter.moments().shown();
@@ -252,7 +251,7 @@ void NotesView::enlargeNotes(int by)
     applyTheme();
 }
 
-/// It turns amber when the exercise's minutes are over, and never beeps.
+/// Updates the clock and the elapsed time, which turns amber when the planned duration is exceeded. There is no sound.
 void NotesView::showTime()
 {
     constexpr double minute = 60;
@@ -271,7 +270,7 @@ void NotesView::fillSteps()
     menu->clear();
     const auto live = m_presenter.live();
     if (!live)
-        return m_notedLab.clear(); // asked again when its steps are known
+        return m_notedLab.clear(); // retried once the steps are known
     for (int i = 0; i < int(live->guide.steps.size()); ++i) {
         const auto name = QStringLiteral("%1  %2").arg(i + 1).arg(shownLine(live->guide.steps[std::size_t(i)].title));
         menu->addAction(shownName(name), this, [this, i] { Q_EMIT stepWanted(i); });
@@ -307,7 +306,7 @@ void NotesView::closeEvent(QCloseEvent* event)
 void NotesView::resizeEvent(QResizeEvent* event)
 {
     QWidget::resizeEvent(event);
-    constexpr int wideFrom = 70; // letters
+    constexpr int wideFrom = 70; // in characters
     m_columns->setDirection(width() >= wideFrom * Theme::letter() ? QBoxLayout::LeftToRight : QBoxLayout::TopToBottom);
 }
 

@@ -1,6 +1,7 @@
 #pragma once
 
-// What the teacher sees: the projector's picture in small, where one is in the lesson, and the notes for this moment.
+// The presenter's window: a preview of the projector, the position in the lesson, and the speaker notes for the current
+// moment.
 
 #include "gui/teach/present/lesson_notes.h"
 #include "gui/teach/present/pair.h"
@@ -34,20 +35,21 @@ class NotesView : public QWidget {
 public:
     explicit NotesView(Presenter& presenter, QWidget* parent = nullptr);
 
+    /// Updates the selector to what the projector shows. std::nullopt stands for the moment's own content.
     void setPair(const std::optional<Pair>& pair);
-    /// There is one screen: the projector shows what is under this.
+    /// Sets whether this window covers the projector view because there is only one screen.
     void setCovering(bool isCovering);
-    /// What else the teacher should know, e.g. of the class.
+    /// Shows `text` in the status bar, for example the status of the class.
     void setStatus(const QString& text);
-    /// Ends writing, and keeps what was written.
+    /// Leaves the notes editor, if it is open, and saves the text.
     void keepEdited();
 
 Q_SIGNALS:
     void pairChosen(const std::optional<halab::app::Pair>& pair);
-    void stepWanted(int step); ///< the lab is to begin there, with the steps before it done
+    void stepWanted(int step); ///< Asks to restart the lab at `step`, with the earlier steps solved.
 
 protected:
-    /// Arrows and Enter go through the moments, whatever button has the focus.
+    /// Passes presentation keys such as the arrows and Enter to the presenter, whichever button has the focus.
     bool eventFilter(QObject* watched, QEvent* event) override;
     void keyPressEvent(QKeyEvent* event) override;
     void closeEvent(QCloseEvent* event) override;
@@ -69,7 +71,7 @@ private:
     void edit(bool on);
     void enlargeNotes(int by);
     void applyTheme();
-    QString defaultNotes() const; ///< the step's text and hints
+    QString defaultNotes() const; ///< Returns the step's text and hints, which are shown if the moment has no notes.
     QString comingText() const;
 
     Presenter& m_presenter;
@@ -97,7 +99,7 @@ private:
     QLabel* m_text = nullptr;
     QPlainTextEdit* m_editor = nullptr;
     QPushButton* m_edit = nullptr;
-    QString m_edited; ///< the moment whose notes are being written
+    QString m_edited; ///< Key of the moment whose notes are being edited.
     WrapLabel* m_coming = nullptr;
     ElidedLabel* m_status = nullptr;
     qreal m_notesScale = 1.4;

@@ -1,4 +1,4 @@
-// What stands where in the notes' window.
+// Creates and lays out the widgets of NotesView.
 
 #include "gui/kit/theme/theme.h"
 #include "gui/kit/widgets/button_menu.h"
@@ -75,7 +75,8 @@ NotesView::NotesView(Presenter& presenter, QWidget* parent)
     showTime();
     setCovering(false);
     for (auto* button : findChildren<QAbstractButton*>()) {
-        button->setFocusPolicy(button == m_next ? Qt::StrongFocus : Qt::TabFocus); // a click leaves Space to the lesson
+        // no focus on click, so that Space still advances the lesson
+        button->setFocusPolicy(button == m_next ? Qt::StrongFocus : Qt::TabFocus);
         button->installEventFilter(this);
     }
     m_next->setFocus();
@@ -166,7 +167,7 @@ QFrame* NotesView::makeMoments()
     m_list = new QTableWidget(0, 2, card);
     m_list->setObjectName(QStringLiteral("moments"));
     m_list->setAccessibleName(tr("Moments of this step"));
-    m_list->setFocusPolicy(Qt::NoFocus); // Page Up and Page Down go through them
+    m_list->setFocusPolicy(Qt::NoFocus); // Page Up and Page Down navigate the moments
     m_list->setShowGrid(false);
     m_list->setEditTriggers(QAbstractItemView::NoEditTriggers);
     m_list->setSelectionBehavior(QAbstractItemView::SelectRows);

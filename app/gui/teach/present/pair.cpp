@@ -11,7 +11,7 @@ namespace halab::app {
 
 namespace {
 
-constexpr int around = 1; ///< like lines that stay beside a difference
+constexpr int around = 1; ///< Identical lines shown before and after each difference.
 
 struct PairText {
     Q_DECLARE_TR_FUNCTIONS(Pair)
@@ -32,7 +32,7 @@ QString settingsText(const lab::NodeSettings& settings)
     return lines.join(u'\n');
 }
 
-/// Both texts with empty lines where only the other side has one.
+/// Aligns two texts line by line, inserting an empty line where only the other side has one.
 PairSides sideBySide(const QString& left, const QString& right)
 {
     const auto lines = left.split(u'\n'), others = right.split(u'\n');
@@ -60,7 +60,7 @@ PairSides sideBySide(const QString& left, const QString& right)
     return sides;
 }
 
-/// Leaves out what is far from every difference.
+/// Collapses the lines that are not next to a difference, and counts the differences.
 PairSides shortened(const PairSides& whole)
 {
     PairSides out;

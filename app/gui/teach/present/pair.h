@@ -1,5 +1,7 @@
 #pragma once
 
+// The alternative contents that a presenter can put on the projector, and the side-by-side comparison of two nodes.
+
 #include "exercise/snapshot.h"
 #include "lab/session.h"
 
@@ -8,15 +10,16 @@
 
 namespace halab::app {
 
-/// What the projector may show instead of what belongs to the moment: two nodes side by side, how they are or what they
-/// run with, or the whole cluster.
+/// What the projector shows instead of the current moment's content: the states or configurations of two nodes side by
+/// side, or an overview of the cluster.
 struct Pair {
     enum class Whole {
-        None, ///< it is a pair
-        Picture, ///< also while a question stands in its place
-        Story, ///< of the step: what happened when
+        None, ///< No overview: two nodes are compared.
+        Picture, ///< The topology view, even if a question would replace it.
+        Story, ///< The story of the current step: what happened when.
     };
 
+    /// Names of the nodes to compare.
     QString left = {}, right = {};
     bool areConfigurations = false;
     Whole whole = Whole::None;
@@ -24,24 +27,26 @@ struct Pair {
     bool operator==(const Pair&) const = default;
 };
 
-/// The whole, then each two neighbours of a kind; first as nodes, then as configurations.
+/// Returns all choices: the overviews, then each pair of consecutive nodes of the same kind, first by state and then by
+/// configuration.
 QList<Pair> pairsOf(const lab::Snapshot& snapshot);
 QString pairTitle(const Pair& pair);
 
-/// A line of one side. In a pair both sides have as many, and like stands beside like.
+/// One line on one side of a comparison. Both sides have the same number of lines, with matching lines aligned.
 struct PairLine {
     QString text;
     bool isDifferent = false;
 
     bool operator==(const PairLine&) const = default;
 };
+/// The result of comparing two nodes, as two aligned columns.
 struct PairSides {
     QList<PairLine> left, right;
-    int differences = 0; ///< places; of none, configurations have no lines
+    int differences = 0; ///< Number of differing sections. If it is 0 for configurations, both columns are empty.
 };
 
 PairSides compareNodes(const lab::NodeView& left, const lab::NodeView& right);
-/// Flags, then files. What is alike over many lines is left out, and says so.
+/// Compares the flags and then the files of two nodes. Runs of identical lines are replaced by a line that counts them.
 PairSides compareSettings(const lab::NodeSettings& left, const lab::NodeSettings& right);
 
 } // namespace halab::app

@@ -12,7 +12,7 @@ namespace halab::app {
 
 namespace {
 
-// In letters of the head.
+// As multiples of the font size.
 constexpr qreal headHeight = 2.6, cardPadding = 0.9, lineHeight = 1.45, sameSize = 1.3;
 
 const lab::NodeView* nodeOf(const lab::SnapshotPtr& snapshot, const QString& name)
@@ -114,7 +114,7 @@ void PairView::paintSide(QPainter& painter, const QRectF& box, const QString& na
         Qt::AlignLeft | Qt::AlignVCenter, name);
     if (lines.isEmpty())
         return;
-    // As large as all lines have room for, but never too small to be read from afar.
+    // Use the largest font in which all lines fit, but keep it readable from a distance.
     const QRectF body = box.adjusted(padding, head + padding * 0.4, -padding, -padding * 0.7);
     const qreal largest = 1, smallest = m_pair.areConfigurations ? 0.75 : 0.9;
     const qreal pixels =

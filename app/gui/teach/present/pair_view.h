@@ -9,7 +9,7 @@ namespace halab::app {
 
 class LabController;
 
-/// Two nodes, or what two of them run with, side by side on the projector. What differs is marked.
+/// Shows the states or configurations of two nodes side by side on the projector, with the differences highlighted.
 class PairView : public QWidget {
     Q_OBJECT
 
@@ -19,7 +19,7 @@ public:
     void showPair(const Pair& pair, const lab::SnapshotPtr& snapshot);
     void setLetters(int pixels);
     const PairSides& sides() const { return m_sides; }
-    /// Both run with the same files and flags.
+    /// Returns true if configurations are being compared and both nodes have the same files and flags.
     bool isSame() const { return m_isSame; }
 
 protected:

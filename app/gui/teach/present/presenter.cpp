@@ -1,4 +1,4 @@
-// What the teacher's presses do. What the lab says meanwhile is in presenter_lab.cpp.
+// The part of Presenter that handles the teacher's input. presenter_lab.cpp handles updates from the lab.
 
 #include "gui/teach/present/presenter.h"
 
@@ -25,8 +25,8 @@ Presenter::Presenter(LabController& controller, QObject* parent)
     , m_controller(controller)
     , m_waitedForReader(controller.waitsForReader())
 {
-    controller.setWaitsForReader(false); // nobody reads the guide
-    controller.setLabPauses(true); // the moments that matter are what one presents
+    controller.setWaitsForReader(false); // the guide is not shown
+    controller.setLabPauses(true); // the exercise's pauses become the presentation's moments
     connect(&controller, &LabController::opened, this, &Presenter::beginLesson);
     connect(&controller, &LabController::restarting, this, &Presenter::noteRestart);
     connect(&controller, &LabController::snapshotChanged, this, &Presenter::noteSnapshot);
@@ -63,7 +63,7 @@ lab::SnapshotPtr Presenter::snapshot() const
     return shown && !m_moments.isAtEnd() && shown->snapshot ? shown->snapshot : m_live;
 }
 
-/// Scrapes come all the time. Where alerts are sent, those are what one looks at.
+/// Hides the constant scrape traffic in labs that send alerts, because the alerts are what matters there.
 std::vector<MovingGlyph> Presenter::messages() const
 {
     const auto* shown = m_moments.shown();
@@ -91,12 +91,12 @@ void Presenter::next()
         return tellAll();
     if (!m_live || m_hasEnded || revealVotes())
         return;
-    if (m_isUnderWay && !m_controller.isPaused()) // somebody may have paused it on its way
+    if (m_isUnderWay && !m_controller.isPaused()) // it may have been paused manually on the way
         return hurry();
     goOn();
 }
 
-/// The class has answered: its answers come before the right one.
+/// The class's answers are shown before the correct one.
 bool Presenter::revealVotes()
 {
     const auto* shown = m_moments.shown();
@@ -116,7 +116,8 @@ bool Presenter::revealVotes()
     return true;
 }
 
-/// The teacher has stopped the node already, for instance: time alone may be needed.
+/// Returns true if the teacher has already acted, for example by stopping the node, so that the step may only need time
+/// to pass.
 bool Presenter::isDoneByHand() const
 {
     return m_hasActed && m_way == Way::On && !m_lesson.steps.value(m_step).asksFirst;
@@ -124,9 +125,9 @@ bool Presenter::isDoneByHand() const
 
 void Presenter::goOn()
 {
-    const auto live = m_live; // going on may bring another
+    const auto live = m_live; // keep it alive: resuming may replace the member
     const auto& guide = live->guide;
-    if (guide.isCluster) { // it has no sentences of its own: what happens has
+    if (guide.isCluster) { // a cluster has no narration, so step from event to event
         m_isUnderWay = true;
         return m_controller.runUntil(lab::RunUntil::NextEvent);
     }
@@ -134,7 +135,7 @@ void Presenter::goOn()
         return m_controller.runUntil(lab::RunUntil::Moment); // not ready yet
     const auto& step = guide.steps[std::size_t(m_step)];
     if (!m_controller.hasOwnTime() && !isBySolution() && askUnasked(step))
-        return tellAll(); // nobody can stop those programs before the answer
+        return tellAll(); // ask first: real binaries cannot be paused before the answer
     m_isUnderWay = true;
     if (m_way == Way::Skip && guide.isCatchingUp())
         return m_controller.setPaused(false);
@@ -152,7 +153,8 @@ void Presenter::goOn()
     Q_EMIT momentChanged();
 }
 
-/// A press while time runs: what somebody has begun by hand, the lab ends; else time runs faster to the next moment.
+/// Handles "next" while time is running. The lab finishes a step that was started manually; otherwise time speeds up
+/// until the next moment.
 void Presenter::hurry()
 {
     const bool isForLab = !m_live->guide.isCluster && !m_isRestarting && !isBySolution();
@@ -193,7 +195,7 @@ void Presenter::goTo(int moment)
 
 void Presenter::showAgain()
 {
-    while (m_moments.forward()) { } // it travels through the picture as it is now
+    while (m_moments.forward()) { } // the replay is drawn on the live state
     Q_EMIT pictureChanged();
     Q_EMIT momentChanged();
     m_controller.showAgain();
@@ -229,7 +231,7 @@ bool Presenter::take(const QKeyEvent& event)
     case Qt::Key_R:
         return showAgain(), true;
     case Qt::Key_B:
-    case Qt::Key_Period: // what clickers send for it
+    case Qt::Key_Period: // sent by clickers for a black screen
         return toggleBlack(), true;
     case Qt::Key_Plus:
     case Qt::Key_Equal:

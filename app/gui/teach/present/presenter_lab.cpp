@@ -1,4 +1,5 @@
-// What the presenter hears of the lab, and which moments it makes of it.
+// The part of Presenter that receives the lab's snapshots, events and pauses and turns them into the moments of the
+// lesson.
 
 #include "cluster/nodes/fleet.h"
 #include "gui/kit/widgets/shown_text.h"
@@ -14,6 +15,7 @@ namespace halab::app {
 
 namespace {
 
+/// Sentinel that differs from the sequence number of every real pause.
 constexpr auto noPause = std::numeric_limits<quint64>::max();
 
 bool hasFailed(const lab::StepView& step)
@@ -25,7 +27,7 @@ bool hasFailed(const lab::StepView& step)
 
 void Presenter::beginLesson()
 {
-    if (std::exchange(m_isRestarting, false)) { // the same lesson, with its step as it was
+    if (std::exchange(m_isRestarting, false)) { // only the current step restarts, so keep the lesson's state
         m_pause = noPause;
         m_hasActed = false;
         if (m_isUnderWay)
@@ -47,7 +49,7 @@ void Presenter::beginLesson()
     m_since.start();
     const auto now = m_controller.snapshot();
     if (m_controller.isOpen() && !m_controller.isPaused() && !m_lesson.steps.isEmpty() && !(now && now->guide.ready))
-        m_controller.runUntil(lab::RunUntil::Moment); // to the first step
+        m_controller.runUntil(lab::RunUntil::Moment); // run to the first step
     Q_EMIT momentChanged();
 }
 
@@ -55,7 +57,7 @@ void Presenter::noteRestart()
 {
     m_isRestarting = true;
     m_said = {};
-    if (!m_isUnderWay) { // the teacher wants the step once more
+    if (!m_isUnderWay) { // the teacher asked to repeat the step
         m_solved.remove(m_step);
         m_way = Way::On;
     }
@@ -75,7 +77,7 @@ void Presenter::add(Moment moment)
     Q_EMIT momentChanged();
 }
 
-/// A moment is what one saw at its end: what is held on its way stands where it was then.
+/// A moment stores the last state that was displayed for it, including the positions of the messages in flight.
 void Presenter::keepPicture()
 {
     if (m_controller.isPaused())
@@ -97,25 +99,27 @@ void Presenter::noteEvents(const lab::EventBatch& events)
     });
 }
 
-/// Its moment comes with the next snapshot, behind what else has happened until then.
+/// Only records the pause. Its moment is added with the next snapshot, after the moments for everything that happened
+/// earlier.
 void Presenter::notePause()
 {
     if (!m_controller.isPaused()) {
         if (m_moments.isAtEnd())
-            m_moments.expectMore(); // whoever let time run on
+            m_moments.expectMore(); // regardless of who resumed the lab
         return;
     }
     const auto reason = m_controller.pauseReason();
     if (reason.number != m_pause)
         m_said = reason;
-    else if (m_isUnderWay && !reason.text.empty()) // it has waited in vain
+    else if (m_isUnderWay && !reason.text.empty()) // the lab gave up waiting
         noteTrouble(shownText(reason.text));
     m_pause = reason.number;
 }
 
 void Presenter::noteSnapshot(const lab::SnapshotPtr& snapshot)
 {
-    const auto live = m_live = snapshot; // a pause may bring the next one before this returns
+    // copied, because pausing may deliver the next snapshot before this function returns
+    const auto live = m_live = snapshot;
     if (live->guide.ready && !live->guide.isCatchingUp())
         noteGuide(live->guide);
     keepPicture();
@@ -133,10 +137,10 @@ void Presenter::noteGuide(const lab::GuideView& guide)
         noteStep(guide);
     noteStandstill(guide);
     if (m_way == Way::Skip && m_isUnderWay)
-        goOn(); // the lab had to bring the step back first
+        goOn(); // the lab had to restore the step first
 }
 
-/// Why time stands still: what the exercise says, a question, or a step that cannot pass.
+/// Adds the moment that explains the current pause: a message of the exercise, a question, or a step that cannot pass.
 void Presenter::noteStandstill(const lab::GuideView& guide)
 {
     if (m_said.number == 0 || !m_controller.isPaused())
@@ -152,18 +156,18 @@ void Presenter::noteStandstill(const lab::GuideView& guide)
             .key = key});
     }
     if (m_controller.isBehind() || m_step < 0 || m_step >= int(guide.steps.size()))
-        return; // until the views know all
+        return; // wait until the views have caught up
     const auto reason = std::exchange(m_said, {});
     const auto& step = guide.steps[std::size_t(m_step)];
     if (ask(step, shownLine(reason.question)) || !m_isUnderWay)
-        return; // its moment is there
+        return; // the pause already has its moment
     if (!hasFailed(step))
         m_controller.runUntil(lab::RunUntil::Moment);
-    else if (!isBySolution()) // else the lab begins the step again by itself
+    else if (!isBySolution()) // otherwise the lab restarts the step by itself
         noteTrouble({});
 }
 
-/// The next press leads on all the same, and the moment says how.
+/// Adds a moment that reports a failed step and explains how the next key press will continue the lesson.
 void Presenter::noteTrouble(const QString& text)
 {
     m_way = isBySolution() ? Way::Skip : Way::Solve;
@@ -203,7 +207,8 @@ void Presenter::noteEnd(const lab::GuideView& guide)
         add(std::move(moment));
 }
 
-/// Why an answer is right. What was only predicted has no reason yet.
+/// Adds a moment that explains each newly given correct answer. Predictions are skipped because they have no
+/// explanation yet.
 void Presenter::noteAnswers(const lab::StepView& step, int index)
 {
     if (step.kind == "predict")
@@ -217,7 +222,8 @@ void Presenter::noteAnswers(const lab::StepView& step, int index)
     }
 }
 
-/// A question belongs to the class first; the lab answers it with the press after that.
+/// Adds a moment that puts the question to the class; the lab answers it on the following key press. Returns false if
+/// the question is unknown or its check has already passed.
 bool Presenter::ask(const lab::StepView& step, const QString& question)
 {
     const auto* check = checkAsking(step, question);

@@ -30,9 +30,9 @@ namespace halab::app {
 
 namespace {
 
-/// All measures are those of a screen of 1440 × 900, and grow with it.
+/// All sizes are given for a screen of 1440 × 900 pixels and are scaled to the actual size.
 constexpr qreal wholeWidth = 1440, wholeHeight = 900;
-constexpr qreal farLetters = 30; ///< of what has to be read from the last row
+constexpr qreal farLetters = 30; ///< Pixel size of text that must be legible from the back row.
 constexpr int pointerShownMs = 2000;
 
 } // namespace
@@ -60,14 +60,14 @@ ProjectorView::ProjectorView(LabController& controller, Presenter& presenter, QW
     m_stack->setMinimumSize(1, 1);
     for (auto* page : std::initializer_list<QWidget*>{m_picture, m_pairView, m_question, m_story}) {
         page->setMinimumSize(1, 1);
-        page->setFocusPolicy(Qt::NoFocus); // the keys are for the lesson
+        page->setFocusPolicy(Qt::NoFocus); // key presses control the lesson
         m_stack->addWidget(page);
     }
     m_picture->setFar(true);
     m_waiting->setObjectName(QStringLiteral("waiting"));
     m_waiting->setAlignment(Qt::AlignCenter);
     m_clock->setAlignment(Qt::AlignRight | Qt::AlignVCenter);
-    m_content->setAttribute(Qt::WA_TransparentForMouseEvents); // a click anywhere goes on
+    m_content->setAttribute(Qt::WA_TransparentForMouseEvents); // a click anywhere advances the lesson
     m_story->setFrameShape(QFrame::NoFrame);
     m_story->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
     m_story->setVerticalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
@@ -97,7 +97,7 @@ void ProjectorView::setPair(const std::optional<Pair>& pair)
 {
     m_pair = pair;
     if (!pair || pair->whole != Pair::Whole::None)
-        m_pairView->showPair({}, nullptr); // asked anew the next time: files may have changed
+        m_pairView->showPair({}, nullptr); // forces a reload next time, as the files may have changed
     arrange();
     showPicture();
 }
@@ -128,7 +128,7 @@ void ProjectorView::showPicture()
     m_clock->setText(labTime(snapshot->now, snapshot->startedAt));
 }
 
-/// As it was at the moment that is shown.
+/// Shows the step's story as it was at the time of `snapshot`.
 void ProjectorView::showStory(const lab::Snapshot& snapshot)
 {
     const auto second = std::chrono::floor<std::chrono::seconds>(snapshot.now);
@@ -169,7 +169,7 @@ void ProjectorView::arrange()
     const qreal text = unit * m_presenter.textScale();
     constexpr qreal edge = 70, headHeight = 60, sentenceHeight = 168, stepsHeight = 66;
     auto* page = wanted();
-    // A question says itself what is asked.
+    // The question view already displays the question text.
     const auto* moment = m_presenter.moments().shown();
     const bool hasSentence = page != m_question || (moment && moment->kind == Moment::Kind::Answer);
     const int left = int(edge * unit), wide = width() - 2 * left, top = int(14 * unit);
@@ -224,7 +224,7 @@ void ProjectorView::keyPressEvent(QKeyEvent* event)
         QWidget::keyPressEvent(event);
 }
 
-/// By the window manager: the lesson ends as with Esc.
+/// Closing the window through the window manager ends the lesson, as Esc does.
 void ProjectorView::closeEvent(QCloseEvent* event)
 {
     event->ignore();

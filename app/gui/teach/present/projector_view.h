@@ -1,7 +1,8 @@
 #pragma once
 
-// What the class sees: the picture, or a question in its place, one sentence, the steps. Nothing else, not even a
-// pointer. Who sits eight metres away can read all that matters: it has letters of a thirtieth of the height.
+// The full-screen window that the class sees: the topology view or a question, one sentence, and the row of steps. The
+// mouse cursor is hidden while idle. Essential text is 1/30 of the window's height, so that it is legible from eight
+// metres away.
 
 #include "gui/teach/present/pair.h"
 #include "lab/words/step_story.h"
@@ -33,9 +34,11 @@ class ProjectorView : public QWidget {
 public:
     ProjectorView(LabController& controller, Presenter& presenter, QWidget* parent = nullptr);
 
-    /// What the nodes hold. It is the window's, which has seen the run from its beginning, and outlives this.
+    /// Sets the source of the nodes' internal state. The main window owns `history`, which covers the run from its
+    /// start and must outlive this view.
     void setHistory(const StateHistory* history);
-    /// Instead of what belongs to the moment; none: that.
+    /// Shows `pair` (a side-by-side comparison, the topology view or the story) instead of the current moment's own
+    /// content. std::nullopt returns to that content.
     void setPair(const std::optional<Pair>& pair);
     const std::optional<Pair>& pair() const { return m_pair; }
     TopologyView* picture() const { return m_picture; }
@@ -51,7 +54,7 @@ protected:
     void paintEvent(QPaintEvent* event) override;
 
 private:
-    QWidget* wanted() const; ///< of the stack
+    QWidget* wanted() const; ///< Returns the page of m_stack that should be visible.
     void arrange();
     void showMoment();
     void showPicture();
@@ -73,11 +76,12 @@ private:
     StepStoryView* m_story;
     SentenceView* m_sentence;
     StepRow* m_steps;
-    std::uint64_t m_told = 0; ///< its revision that is shown
+    std::uint64_t m_told = 0; ///< Revision of m_storyReader that m_story displays.
     Time m_toldAt = zeroTime;
+    /// Content chosen by the teacher; see setPair().
     std::optional<Pair> m_pair;
     QTimer m_pointer;
-    int m_low = 0; ///< where the picture ends
+    int m_low = 0; ///< Y coordinate of the panel with the sentence and the steps.
 };
 
 } // namespace halab::app

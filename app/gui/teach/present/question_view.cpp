@@ -13,7 +13,7 @@ namespace halab::app {
 namespace {
 
 constexpr int questionWrap = Qt::AlignLeft | Qt::AlignTop | Qt::TextWordWrap;
-// In letters.
+// Sizes as multiples of the body font's pixel size.
 constexpr qreal askSize = 1.35, letterBadge = 1.5, badgeGap = 0.6, rowGap = 0.42, partGap = 0.75, barsWidth = 15,
                 voteHeight = 0.75;
 
@@ -31,7 +31,7 @@ QFont questionFont(int pixels, QFont::Weight weight = QFont::Normal)
     return font;
 }
 
-/// "every 2 s", not "alertmanager-2".
+/// Returns true if `text` contains a standalone number, as "every 2 s" does and "alertmanager-2" does not.
 bool hasNumber(const QString& text)
 {
     static const QRegularExpression number(QStringLiteral("(?<![\\w.-])\\d+(?:[.,]\\d+)?(?![\\w-])"));
@@ -72,7 +72,7 @@ QuestionView::Layout QuestionView::laidOut(const QStringList& facts, int pixels)
     y += facts.isEmpty() ? 0 : partGap * pixels;
     const qreal left = m_question.isNumber ? 0 : (letterBadge + badgeGap) * pixels;
     qreal wide = width() - left;
-    if (m_question.hasVotes) { // a bar stands right beside its answer
+    if (m_question.hasVotes) { // place the bars directly beside the choices
         qreal widest = 0;
         for (const auto& choice : m_question.choices)
             widest = std::max(widest, strong.horizontalAdvance(m_question.shown(choice)) + pixels / 2.0);

@@ -6,8 +6,8 @@
 
 namespace halab::app {
 
-/// A question for a whole room, in the picture's place: what one has to know for it, and the choices as A, B, C, D.
-/// With the class's answers each choice has a bar.
+/// Shows a question on the projector in place of the topology view: the facts needed to answer it and the choices A, B,
+/// C, D. Once the class's votes are revealed, each choice has a bar.
 class QuestionView : public QWidget {
     Q_OBJECT
 
@@ -15,23 +15,24 @@ public:
     explicit QuestionView(QWidget* parent = nullptr);
 
     void showQuestion(const AskedQuestion& question);
-    /// Pixels of the smallest letters. Where all has no room, facts go first; letters get smaller only after that.
+    /// Sets the pixel size of the body text. If the content doesn't fit, facts are dropped first, and only then does
+    /// the font shrink.
     void setLetters(int pixels);
 
     struct Row {
-        QString letter; ///< "A"; none in front of a number
+        QString letter; ///< "A", "B", …; empty if the question asks for a number.
         AskedQuestion::Choice choice;
         QRectF box;
     };
     struct Layout {
-        int pixels = 0; ///< of the smallest letters
+        int pixels = 0; ///< Size of the body text.
         QRectF ask;
         QStringList facts;
         QList<QRectF> factBoxes;
         QList<Row> rows;
         qreal bottom = 0;
     };
-    /// As it is painted.
+    /// Returns the layout that is painted at the widget's current size.
     Layout layout() const;
 
 protected:

@@ -42,8 +42,8 @@ void SentenceView::setLetters(int pixels)
     update();
 }
 
-/// The largest letters with which all has room; what else there is to say loses its last sentences before they get too
-/// small for the last row.
+/// Finds the largest font size at which everything fits. Drops sentences from the end of the details before the font
+/// becomes too small for the back row.
 SentenceView::Layout SentenceView::layout() const
 {
     constexpr double shrink = 0.95, readable = 0.75, least = 0.35, gapShare = 0.28;

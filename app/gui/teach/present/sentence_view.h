@@ -7,20 +7,20 @@
 
 namespace halab::app {
 
-/// One sentence as large as its room allows, and what else there is to say in smaller letters.
-/// Who hears the window gets it from the notes.
+/// Shows one sentence on the projector, as large as fits, with further details in a smaller font. Screen reader users
+/// get the same text from the notes window.
 class SentenceView : public QWidget {
     Q_OBJECT
 
 public:
     explicit SentenceView(QWidget* parent = nullptr);
     void setTexts(const QString& sentence, const QString& more);
-    /// Pixels of the largest letters.
+    /// Sets the maximum pixel size of the main sentence.
     void setLetters(int pixels);
 
     struct Layout {
         QFont large, small;
-        QString more; ///< as much of it as has room
+        QString more; ///< The leading sentences of the details that fit.
         QRectF sentenceBox = {}, moreBox = {};
     };
     Layout layout() const;

@@ -42,7 +42,8 @@ Stage::Stage(LabController& controller, QWidget& window)
 
 Stage::~Stage() { leave(); }
 
-/// At once: who ends the lesson by a key deletes this only when that key is done with, and the lab may be gone by then.
+/// Detaches from the lab and hides the windows immediately. If a key press ends the lesson, this object is deleted only
+/// after that event has been handled, and the lab may be gone by then.
 void Stage::leave()
 {
     if (m_hasLeft)
@@ -61,10 +62,10 @@ void Stage::raise()
     front.raise();
     front.activateWindow();
     if (!m_hasTwoScreens)
-        m_projector->setFocus(); // else nobody hears the first key
+        m_projector->setFocus(); // otherwise the first key press is lost
 }
 
-/// With two screens they are always there.
+/// With two screens the notes are always visible, so they are only raised.
 void Stage::showNotes()
 {
     if (m_hasTwoScreens)
@@ -92,7 +93,7 @@ void Stage::setPair(const std::optional<Pair>& pair)
     m_notes->setPair(pair);
 }
 
-/// Nothing else stands in its way when it comes.
+/// Closes the view that the teacher selected when a new question comes up, so that the question is visible.
 void Stage::showQuestion()
 {
     const auto* shown = m_presenter->moments().shown();
@@ -101,13 +102,13 @@ void Stage::showQuestion()
         setPair(std::nullopt);
 }
 
-/// What belongs to the moment, then the rest one by one, and the moment's again.
+/// Cycles from the current moment's own content through all alternative views and back.
 void Stage::showNextPair()
 {
     const auto live = m_presenter->live();
     auto pairs = live ? pairsOf(*live) : QList<Pair>();
     if (m_question.isEmpty())
-        pairs.removeOne(Pair{.whole = Pair::Whole::Picture}); // it is there
+        pairs.removeOne(Pair{.whole = Pair::Whole::Picture}); // already displayed
     const auto& now = m_projector->pair();
     const auto next = now ? pairs.indexOf(*now) + 1 : 0;
     setPair(next < pairs.size() ? std::optional(pairs[next]) : std::nullopt);
@@ -117,11 +118,12 @@ void Stage::changeColours() { showIn(m_shown == Theme::Mode::Projector ? Theme::
 
 void Stage::showIn(Theme::Mode mode)
 {
-    m_shown = mode; // before it is told: nobody has chosen it
+    m_shown = mode; // set first, so that onThemeChanged() doesn't mistake it for the user's choice
     Theme::instance().apply(mode);
 }
 
-/// Also a larger text changes the theme, and no colours. Those of the projector are nobody's choice for afterwards.
+/// Records a theme chosen by the user. Ignores changes of the text size, which emit the same signal, and the projector
+/// theme, which must not persist after the lesson.
 void Stage::noteChoice()
 {
     const auto mode = Theme::instance().mode();

@@ -1,7 +1,7 @@
 #pragma once
 
-// Puts the presenter's two windows on the screens: the projector on the second one, the notes on the teacher's. With
-// one screen the notes wait behind N.
+// Owns the presenter and its two windows, and places them on the screens: the projector view on the second screen and
+// the notes on the teacher's. With a single screen, the N key toggles the notes.
 
 #include "gui/kit/theme/theme.h"
 #include "gui/teach/present/pair.h"
@@ -22,18 +22,19 @@ class Stage : public QObject {
     Q_OBJECT
 
 public:
-    /// `window` is the teacher's; it stays where it is.
+    /// `window` is the teacher's main window. It determines the teacher's screen and is not moved.
     Stage(LabController& controller, QWidget& window);
     ~Stage() override;
 
     Presenter& presenter() { return *m_presenter; }
     ProjectorView& projector() { return *m_projector; }
     NotesView& notes() { return *m_notes; }
+    /// Raises and activates the window that receives the teacher's key presses.
     void raise();
 
 Q_SIGNALS:
     void stepWanted(int step);
-    void themeWanted(); ///< the window's own, by its key: it stays when the lesson is over
+    void themeWanted(); ///< Emitted for the main window's theme shortcut. That choice persists after the lesson.
     void ended();
 
 private:
@@ -44,14 +45,14 @@ private:
     void showNextPair();
     void setPair(const std::optional<Pair>& pair);
     void changeColours();
-    void showIn(Theme::Mode mode); ///< for the lesson alone
+    void showIn(Theme::Mode mode); ///< Applies `mode` for the duration of the lesson only.
     void noteChoice();
 
     std::unique_ptr<Presenter> m_presenter;
     std::unique_ptr<ProjectorView> m_projector;
     std::unique_ptr<NotesView> m_notes;
-    QString m_question; ///< that is shown
-    Theme::Mode m_chosen; ///< by the user, before the lesson or meanwhile
+    QString m_question;
+    Theme::Mode m_chosen; ///< Chosen by the user before or during the lesson, and restored afterwards.
     Theme::Mode m_shown;
     bool m_hasTwoScreens = false;
     bool m_hasLeft = false;

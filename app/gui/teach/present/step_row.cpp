@@ -11,7 +11,7 @@ namespace halab::app {
 
 namespace {
 
-// In letters.
+// Sizes as multiples of the font's pixel size.
 constexpr qreal circle = 1.45, gap = 0.65, dotPitch = 1.0, dotSide = 0.42, between = 1.6;
 constexpr int dotsMax = 8;
 
@@ -70,7 +70,7 @@ void StepRow::paintEvent(QPaintEvent* /*event*/)
             wide += widthOf(i, allNamed || i == m_place.step);
         return wide;
     };
-    // Where there is no room, the names of the others go first.
+    // If space is short, only the current step shows its title.
     const bool allNamed = whole(true) + (count - 1) * between * m_pixels <= width();
     const qreal space = count > 1 ? std::max(0.0, (width() - whole(allNamed)) / (count - 1)) : 0;
     qreal left = 0;
@@ -113,7 +113,8 @@ void StepRow::paintStep(QPainter& painter, int step, qreal left, bool isNamed) c
         paintDots(painter, right + dotPitch * m_pixels);
 }
 
-/// Filled are those that were; the large one is shown; an empty one says that more will come.
+/// Paints a dot for each moment so far, enlarging the displayed one. A pale dot at the end indicates that more will
+/// follow.
 void StepRow::paintDots(QPainter& painter, qreal left) const
 {
     const auto& colors = Theme::instance().colors();

@@ -5,16 +5,18 @@
 
 namespace halab::app {
 
-/// The steps of a lesson in a row: what is done, where one is with its moments as dots, what comes.
+/// Progress indicator on the projector: shows the completed, current and upcoming steps of a lesson in a row, with a
+/// dot for each moment of the current step.
 class StepRow : public QWidget {
     Q_OBJECT
 
 public:
     struct Place {
         QStringList steps;
-        int step = -1; ///< behind the last: all are done
-        int moment = 0, moments = 0; ///< of this step, until now
-        bool isOpen = false; ///< more moments will come in it
+        int step = -1; ///< Index into stepTitles; past the end if all steps are done.
+        /// The displayed moment (1-based) and the number of moments so far in the current step.
+        int moment = 0, moments = 0;
+        bool isOpen = false;
 
         bool operator==(const Place&) const = default;
     };
