@@ -1,5 +1,5 @@
-// `halab grade` for node.js: plays labs in WebAssembly, to compare their verdicts with the desktop's
-// (tests/web/labs_test.cpp).
+// `halab grade` for Node.js. It runs labs in WebAssembly, so that tests/web/labs_test.cpp can compare the results with
+// those of the desktop build.
 
 #include "cli/commands.h"
 #include "common/own_labs.h"
@@ -7,7 +7,7 @@
 
 int main(int argc, char** argv)
 {
-    // Without it the settings are asked for the folder, and Qt looks for those in a browser.
+    // Without this variable the folder is read from the settings, for which Qt needs a browser.
     qputenv(halab::app::ownLabsVariable, "/no-own-labs");
     halab::app::terminal::begin();
     return halab::app::terminal::finish(halab::app::gradeLabs({argv + 1, argv + argc}));

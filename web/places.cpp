@@ -1,4 +1,5 @@
-// Where things are in the page, as a screen reader is told: tests of the page click by it (tests/web/page_test.cpp).
+// Exports the positions of the GUI's accessible elements to JavaScript. Browser tests use them to find where to click
+// (tests/web/page_test.cpp).
 
 #include <QAccessible>
 #include <QApplication>
@@ -10,6 +11,7 @@
 
 namespace {
 
+/// Appends the element and its descendants to the array, if they are visible and have a name.
 void add(QAccessibleInterface* one, QJsonArray& places)
 {
     if (one == nullptr || !one->isValid() || one->state().invisible)
@@ -23,7 +25,7 @@ void add(QAccessibleInterface* one, QJsonArray& places)
         add(one->child(i), places);
 }
 
-/// [{"name": "Silences", "x": 900, "y": 120, …}]
+/// Returns all visible, named elements as JSON: [{"name": "Silences", "x": 900, "y": 120, …}]
 std::string places()
 {
     QJsonArray all;

@@ -1,4 +1,5 @@
-// What web/page/reader.js calls: the windows as elements for a screen reader, and what it does to them.
+// JavaScript bindings for web/page/reader.js. They expose the windows as elements for a screen reader, and forward its
+// actions.
 
 #include "gui/views/accessibility/page_actions.h"
 #include "gui/views/accessibility/page_news.h"
@@ -11,12 +12,14 @@ namespace {
 
 using namespace halab::app;
 
+/// Returns the changes to the accessible elements since the last call, as JSON.
 std::string readerNews(bool isUrgent)
 {
-    static auto* const news = new PageNews; // it lives as long as the page
+    static auto* const news = new PageNews; // Never deleted, because it lives as long as the page.
     return QJsonDocument(news->take(isUrgent)).toJson(QJsonDocument::Compact).toStdString();
 }
 
+/// Calls `Action` for the element `id`.
 template <void (*Action)(const QString&)> void readerDoes(const std::string& id) { Action(QString::fromStdString(id)); }
 
 void readerSelect(const std::string& id, int anchor, int caret)
@@ -33,7 +36,8 @@ void readerWrite(const std::string& id, const std::string& text, int caret)
 
 EMSCRIPTEN_BINDINGS(reader)
 {
-    QAccessible::installUpdateHandler([](QAccessibleEvent*) {}); // Qt's own bridge hears nothing, from the start
+    // Disables Qt's own accessibility bridge from the start.
+    QAccessible::installUpdateHandler([](QAccessibleEvent*) {});
     emscripten::function("readerNews", &readerNews);
     emscripten::function("readerPress", &readerDoes<pressElement>);
     emscripten::function("readerMenu", &readerDoes<openMenuOfElement>);
