@@ -1,4 +1,4 @@
-// What the log says of alerts at the level debug, as the real programs of each release say it.
+// Tests that the debug log lines about alerts match those of each real Alertmanager release.
 
 #include "alertmanager/server_world.h"
 

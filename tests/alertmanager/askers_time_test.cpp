@@ -1,4 +1,4 @@
-// Dates of programs outside a lab, whose clock is another one than the lab's.
+// Tests shifting the dates in API JSON for clients outside a lab, whose clock differs from the lab's.
 
 #include "alertmanager/api/askers_time.h"
 #include "support/registry.h"
@@ -14,7 +14,7 @@ private Q_SLOTS:
     void movesDatesAndNothingElse_data()
     {
         QTest::addColumn<QString>("json");
-        QTest::addColumn<QString>("moved"); // by two hours
+        QTest::addColumn<QString>("moved"); // Shifted by two hours.
         const auto row = [](const char* name, const char* json, const char* moved) {
             QTest::newRow(name) << json << moved;
         };
@@ -26,7 +26,8 @@ private Q_SLOTS:
         row("names in any letter case", R"({"STARTSAT":"2026-01-01T10:00:00Z"})",
             R"({"STARTSAT":"2026-01-01T12:00:00Z"})");
         row("without seconds", R"({"startsAt":"2026-01-01T10:00Z"})", R"({"startsAt":"2026-01-01T12:00:00Z"})");
-        // Three without raw strings: moc reads into them, and would take this brace for the function's.
+        // Three rows avoid raw strings, because moc parses their content and would mistake a brace for the end of the
+        // function.
         row("behind labels", "[{\"labels\":{\"a\":\"}\"},\"startsAt\":\"2026-01-01T10:00:00Z\"}]",
             "[{\"labels\":{\"a\":\"}\"},\"startsAt\":\"2026-01-01T12:00:00Z\"}]");
         row("behind an alert without annotations", R"([{"annotations":{}},{"startsAt":"2026-01-01T10:00:00Z"}])",

@@ -1,5 +1,5 @@
-// The same file read as different releases of Alertmanager: what a later one knows, an older one refuses with a hint.
-// The words of the originals are in the oracle's tests.
+// Tests loading one configuration as different Alertmanager releases: older ones reject newer keys with a hint. The
+// oracle tests compare the messages with upstream's.
 
 #include "alertmanager/config/config.h"
 #include "support/registry.h"
@@ -10,6 +10,7 @@ using namespace halab::alertmanager;
 class ConfigReleasesTest : public QObject {
     Q_OBJECT
 
+    /// Returns the error of loading `yaml` as `release`, or an empty string on success.
     static QString verdict(const QString& yaml, const Traits& release)
     {
         const auto config = loadConfig(yaml.toStdString(), "c.yml", release);
@@ -22,12 +23,12 @@ class ConfigReleasesTest : public QObject {
     }
 
 private Q_SLOTS:
-    /// What only later releases take.
+    /// Lists keys that only newer releases accept.
     void laterKeys_data()
     {
         QTest::addColumn<QString>("yaml");
         QTest::addColumn<QString>("from");
-        QTest::addColumn<QString>("hint"); // in the releases before
+        QTest::addColumn<QString>("hint"); // Part of the error in earlier releases.
         const auto row = [](const char* name, const QString& yaml, const char* from, const char* hint) {
             QTest::newRow(name) << yaml << from << hint;
         };
@@ -65,7 +66,7 @@ private Q_SLOTS:
         }
     }
 
-    /// What 0.33 says to files that it does not take. Over the last ones it falls.
+    /// Lists the errors of 0.33 for invalid files. Upstream crashes on the last few.
     void complaints_data()
     {
         QTest::addColumn<QString>("yaml");
@@ -137,7 +138,7 @@ private Q_SLOTS:
                      "a: true\n"
                      "      b:\n      - 1\n      - c: d\n"),
             text.c_str());
-        // What was printed can be read again, and prints the same.
+        // The printed configuration loads again, and prints identically.
         const auto again = loadConfig(text, "c.yml", *releaseNamed("0.33"));
         QVERIFY2(again, again ? "" : again.error().message.c_str());
         QCOMPARE(printConfig(*again), text);

@@ -1,4 +1,5 @@
-// What an Alertmanager has answered for is there after a loss of power; what its disk does not take is told.
+// Tests that changes which an Alertmanager has acknowledged survive a power loss, and that disk write errors are
+// reported.
 
 #include "alertmanager/server.h"
 #include "base/json.h"
@@ -35,7 +36,7 @@ std::string silenceJson(const std::string& id, const std::string& label, Time no
     return text;
 }
 
-/// One Alertmanager without a cluster, its disk, and who talks to it.
+/// A fixture with one unclustered Alertmanager on a disk with fault injection, an API client and a webhook receiver.
 struct LoneNode {
     std::unique_ptr<World> world = makeSimulatedWorld();
     Host& student = world->addHost({.name = "student"});
@@ -45,6 +46,7 @@ struct LoneNode {
     std::unique_ptr<http::Server> hook;
     int notifications = 0;
     std::vector<std::string> logged;
+    /// If true, state is only saved in periodic snapshots, as upstream does.
     bool snapshotsOnly = false;
     std::unique_ptr<Node> node;
 
@@ -103,13 +105,13 @@ struct LoneNode {
     {
         return ask("POST", "/api/" + version + "/silences", silenceJson("", "a", world->now()));
     }
-    /// Gives it another matcher, which makes another silence of it.
+    /// Changes the silence's matcher, which expires the silence and creates a new one.
     http::Response editSilence(const std::string& id)
     {
         return ask("POST", "/api/v2/silences", silenceJson(id, "x", world->now()));
     }
     std::string createSilence() { return json::parse(postSilence().body).value_or(json::Value())["silenceID"].text(); }
-    /// "active expired", in the order of the API.
+    /// Returns the states of all silences in API order, such as "active expired".
     std::string states()
     {
         std::string text;
@@ -152,7 +154,7 @@ private Q_SLOTS:
             QCOMPARE(lone.ask("DELETE", "/api/v2/silence/" + id).status, 200);
         if (what == "edit")
             QCOMPARE(lone.editSilence(id).status, 200);
-        lone.killAndStart(); // in the same instant as the answer
+        lone.killAndStart(); // At the same instant as the response.
         QCOMPARE(QString::fromStdString(lone.states()), states);
     }
 
@@ -176,7 +178,7 @@ private Q_SLOTS:
         QVERIFY2(refused.body.find("no space left on device") != std::string::npos, refused.body.c_str());
         const auto kept = lone.ask("DELETE", "/api/" + version.toStdString() + "/silence/" + id);
         QCOMPARE(kept.status, 500);
-        QCOMPARE(lone.states(), std::string("active")); // the one that was there, as it was
+        QCOMPARE(lone.states(), std::string("active")); // The existing silence is unchanged.
         QVERIFY(std::ranges::find(lone.logged, "Changes could not be stored and were taken back") != lone.logged.end());
 
         lone.host.faults.failsAt = halab::test::FaultyDisk::never; // there is space again

@@ -1,5 +1,5 @@
-// What later releases say in other words: complaints about JSON, about certificates, and answers to browsers that ask
-// whether they may ask. Each was seen in the real programs.
+// Tests output that differs in newer releases: JSON errors, TLS certificate errors and CORS preflight responses. All
+// expected values were observed in the real programs.
 
 #include "alertmanager/api/models.h"
 #include "alertmanager/api/preflight.h"
@@ -16,8 +16,8 @@ private Q_SLOTS:
     void alerts_data()
     {
         QTest::addColumn<QString>("body");
-        QTest::addColumn<QString>("first"); // until 0.28
-        QTest::addColumn<QString>("later"); // 0.33
+        QTest::addColumn<QString>("first"); // The error up to 0.28.
+        QTest::addColumn<QString>("later"); // The error of 0.33.
         const auto row = [](const char* name, const char* body, const char* first, const char* later) {
             QTest::newRow(name) << body << first << later;
         };
@@ -89,8 +89,8 @@ private Q_SLOTS:
     {
         QTest::addColumn<QString>("method");
         QTest::addColumn<QString>("fields");
-        QTest::addColumn<QString>("first"); // what is allowed, in the words of 0.25
-        QTest::addColumn<QString>("later"); // of 0.33
+        QTest::addColumn<QString>("first"); // The methods and headers that 0.25 allows.
+        QTest::addColumn<QString>("later"); // The same for 0.33.
         const auto row = [](const char* name, const char* method, const char* fields, const char* first,
                              const char* later) { QTest::newRow(name) << method << fields << first << later; };
         row("no fields", "GET", "", "GET ", "GET ");

@@ -1,4 +1,5 @@
-// Alertmanager 0.34 and what comes later. The right values were read in the source, not seen.
+// Tests Alertmanager 0.34 and later releases. The expected values come from upstream's source code, not from running
+// it.
 
 #include "alertmanager/config/config.h"
 #include "alertmanager/notify/templates.h"
@@ -11,7 +12,7 @@ class NewestAlertmanagerTest : public QObject {
 
     using Lab = halab::test::servers::ServerLab;
 
-    /// Its webhook answers with `status`, and keeps the last body.
+    /// A fixture whose webhook responds with `status` and stores the last request body.
     struct Newest : Lab {
         std::string body;
         int status = 200;
@@ -21,6 +22,7 @@ class NewestAlertmanagerTest : public QObject {
                 responder.send({.status = status, .headers = {}, .body = {}});
             });
 
+        // Starts the Alertmanager "a" with the additional root route settings in `route`.
         halab::Status startWith(const std::string& route, const std::string& release = "0.34")
         {
             like = release;
@@ -33,6 +35,7 @@ class NewestAlertmanagerTest : public QObject {
             ask("a", "POST", "/api/v2/alerts", "[{\"labels\":{\"alertname\":\"Down\",\"shop\":\"east\"}}]");
             wait(std::chrono::seconds{20});
         }
+        /// Returns the value of `field` in every log entry, one per line.
         std::string logged(const char* field) const
         {
             std::string all;

@@ -1,5 +1,5 @@
-// What integrations send as 0.33: those that came after 0.25, and what changed in the older ones. The original's own
-// bytes are in the oracle's test of receivers.
+// Tests the requests that integrations send as release 0.33: those added after 0.25, and changes to the older ones. The
+// oracle test of receivers compares them with upstream's bytes.
 
 #include "alertmanager/notify_world.h"
 #include "base/hash.h"
@@ -12,7 +12,8 @@ using halab::test::notify::NotifyWorld;
 class NotifyLaterTest : public QObject {
     Q_OBJECT
 
-    /// METHOD TARGET BODY, one a line, with ' for " and KEY for the group key's SHA-256.
+    /// Returns a line "METHOD TARGET BODY" for each request, with ' in place of " and KEY in place of the group key's
+    /// SHA-256.
     static QString told(const NotifyWorld& world)
     {
         QStringList lines;
@@ -24,6 +25,7 @@ class NotifyLaterTest : public QObject {
         return lines.join('\n');
     }
 
+    /// Returns "ok", or the error prefixed with "again: " if it is retryable and "final: " otherwise.
     static QString outcome(const Notifier::Answer& answer)
     {
         return answer.error ? (answer.retry ? "again: " : "final: ") + QString::fromStdString(answer.error->message)
@@ -124,7 +126,8 @@ private Q_SLOTS:
         QCOMPARE(world.requests.at(0).headers.value("X-User-Id"), std::string("i"));
     }
 
-    /// An app's token goes into the header, to the API; the answer names the message, and the next one changes it.
+    /// An app token is sent to the API in the Authorization header. The response identifies the message, which a later
+    /// notification can update.
     void slackChangesItsMessage()
     {
         NotifyWorld app("slack_configs: [{app_url: 'http://service/api', app_token: xoxb, channel: c}]", {}, "0.33");
@@ -139,7 +142,7 @@ private Q_SLOTS:
             "channel: c, http_config: {proxy_url: 'http://service', authorization: {credentials: t}}}]";
         NotifyWorld world(updating, {}, "0.33");
         world.known = {{"channelId", "C1"}, {"threadTs", "1.2"}};
-        // Nobody speaks TLS here: where it was going is what counts.
+        // The test server has no TLS, so the request fails. Only its URL and body are checked.
         const auto answer = world.send({NotifyWorld::alert("a")});
         QVERIFY(answer.error);
         const auto asked = world.of(kind::notificationRequest);
@@ -178,7 +181,7 @@ private Q_SLOTS:
 
     void jira_data()
     {
-        QTest::addColumn<QString>("found"); // the issue that the search gives
+        QTest::addColumn<QString>("found"); // The status category of the issue that the search returns, if any.
         QTest::addColumn<bool>("isResolved");
         QTest::addColumn<QString>("requests");
         const char* search = "POST /rest/api/2/search {'fields':['status'],'jql':'%1project=\\'OPS\\' and "
@@ -236,7 +239,8 @@ private Q_SLOTS:
         }
     }
 
-    /// 0.28 finds no open issue where a resolution is left out, and fails to resolve without a transition.
+    /// With wont_fix_resolution, the query of 0.28 misses open issues. That release also fails to resolve without a
+    /// transition.
     void jiraInItsFirstRelease()
     {
         const std::string yaml = "jira_configs: [{api_url: 'http://service/rest/api/2', project: OPS, issue_type: Bug, "

@@ -1,7 +1,7 @@
 #pragma once
 
-// An Alertmanager without its API, in the simulated world: what its groups do, and a receiver that writes down when it
-// is told.
+// Fixtures for tests of the notification pipeline in the simulated world: an Alertmanager without its HTTP API, and a
+// webhook that records when notifications arrive.
 
 #include "alertmanager/dispatch/dispatcher.h"
 #include "alertmanager/nflog/log.h"
@@ -36,7 +36,7 @@ inhibit_rules:
 - {source_matchers: [severity=critical], target_matchers: [severity=warning], equal: [instance]}
 )";
 
-/// A place in a cluster, without the cluster.
+/// A Peer with a fixed cluster position that does not gossip.
 class FakePeer : public Peer {
 public:
     FakePeer(int position, bool settled)
@@ -60,6 +60,7 @@ public:
     }
     std::vector<MemberView> members() const override { return {}; }
 
+    /// Marks gossip as settled and runs the callback passed to whenSettled(), if any.
     void settle()
     {
         m_settled = true;
@@ -73,8 +74,10 @@ private:
     std::function<void()> m_waiting;
 };
 
-/// An Alertmanager without its API.
+/// The components of one Alertmanager, wired together on a new host, without the HTTP API.
 struct Node {
+    /// Creates the node from the configuration `yaml`. A negative cluster `position` means no cluster. No group is
+    /// flushed until `startDelay` has passed.
     Node(World& world, const std::string& name, const std::string& yaml, int position = -1, bool settled = true,
         const Traits& traits = usualRelease(), Duration startDelay = {})
         : host(world.addHost({.name = name, .publishedPorts = {}, .mountedFiles = {}}))
@@ -111,6 +114,7 @@ struct Node {
             .flushesFrom = flushesFrom});
     }
 
+    /// Stores an alert that started `age` ago. It ends now if `resolved`, otherwise in an hour.
     void put(model::Labels labels, Duration age = {}, bool resolved = false)
     {
         const auto now = host.clock().now();
@@ -139,7 +143,7 @@ struct Node {
     std::optional<Dispatcher> dispatcher;
 };
 
-/// A receiver on a host of its own.
+/// A receiver at webhook:8080 that records every request.
 struct Webhook {
     explicit Webhook(World& world)
         : host(world.addHost({.name = "webhook", .publishedPorts = {}, .mountedFiles = {}}))
@@ -157,14 +161,16 @@ struct Webhook {
 
     Host& host;
     int status = 200;
+    /// If true, requests get no response and are added to `pendingResponders`.
     bool hangs = false;
     std::vector<http::Request> requests;
+    /// Elapsed simulated time at which each of `requests` arrived.
     std::vector<Duration> arrivals;
     std::vector<http::Responder> held;
     std::unique_ptr<http::Server> server;
 };
 
-/// A world with its trace kept.
+/// A simulated world with a webhook. Records all trace events.
 struct Stage {
     Stage()
         : world(makeSimulatedWorld())
@@ -177,6 +183,7 @@ struct Stage {
     {
         world->runUntil([] { return false; }, span);
     }
+    /// Returns the recorded events of `kind` on `node`, or on all nodes if `node` is empty.
     std::vector<Event> of(std::string_view kind, std::string_view node = {}) const
     {
         std::vector<Event> found;
@@ -198,6 +205,7 @@ struct Stage {
     std::vector<Event> events;
 };
 
+/// Returns true if `actual` is within 0.2 s of `expectedSeconds`.
 inline bool isAbout(Duration at, double wanted)
 {
     return halab::seconds(at) > wanted - 0.2 && halab::seconds(at) < wanted + 0.2;

@@ -1,4 +1,5 @@
-// What a whole node answers as one release or another: API, limits, metrics, the start. Seen in the real programs.
+// Tests how a complete Alertmanager differs between emulated releases: API, limits, metrics and startup. The expected
+// values were observed in the real programs.
 
 #include "alertmanager/server_world.h"
 
@@ -11,7 +12,7 @@ class ReleasesApiTest : public QObject {
 
     static constexpr const char* releases[] = {"0.25", "0.28", "0.33"};
 
-    /// With ` for ", because moc reads no raw strings with odd quotes.
+    /// Replaces backticks with double quotes. Needed because moc cannot parse raw strings with an odd number of quotes.
     static std::string json(std::string text)
     {
         std::ranges::replace(text, '`', '"');
@@ -28,7 +29,7 @@ private Q_SLOTS:
         QTest::addColumn<QByteArray>("like");
         QTest::addColumn<QByteArray>("request");
         QTest::addColumn<QByteArray>("body");
-        QTest::addColumn<QByteArray>("answer"); ///< its beginning
+        QTest::addColumn<QByteArray>("answer"); ///< expected prefix of the status and body
         const auto rows = [](const char* name, const char* request, const std::string& body,
                               const std::array<std::string, std::size(releases)>& answers) {
             auto answer = answers.begin();
@@ -80,7 +81,7 @@ private Q_SLOTS:
         QVERIFY(status["versionInfo"]["version"].text().starts_with(like.toStdString() + "."));
     }
 
-    /// The notes of a silence go with it, also where the one who changes it knows nothing of them.
+    /// A silence keeps its annotations even when it is updated on a release that does not support them.
     void annotationsOfSilences()
     {
         ServerLab lab;
@@ -88,7 +89,7 @@ private Q_SLOTS:
         QVERIFY(lab.start("alertmanager-1"));
         lab.like = "0.25";
         QVERIFY(lab.start("alertmanager-2", "alertmanager-1"));
-        const auto now = lab.world->now(); // another start would make another silence
+        const auto now = lab.world->now(); // a different start time would create a new silence
         const auto post = [&](const std::string& node, const std::string& more) {
             const auto body = json(
                 "{`matchers`:[{`name`:`a`,`value`:`b`,`isRegex`:false}],`createdBy`:`me`,`comment`:`c`,`startsAt`:`" +
@@ -158,7 +159,7 @@ private Q_SLOTS:
             QVERIFY2(page.find(line) != std::string::npos, line);
     }
 
-    /// Flags of a later release name it.
+    /// The error for a flag of a later release names the release that introduced it.
     void flagsOfLaterReleases_data()
     {
         QTest::addColumn<QString>("arguments");
@@ -189,7 +190,7 @@ private Q_SLOTS:
         QCOMPARE(checked ? QString() : QString::fromStdString(checked.error().message), complaint);
     }
 
-    /// With a bad configuration 0.33 joins nobody and leaves no files.
+    /// With an invalid configuration, 0.33 does not join the cluster or write any files, unlike earlier releases.
     void aBadConfiguration()
     {
         for (const auto* like : releases) {
@@ -202,7 +203,7 @@ private Q_SLOTS:
         }
     }
 
-    /// One member after the other is upgraded: nothing is told twice, and silences stay.
+    /// Upgrading one member at a time sends no duplicate notification and loses no silence.
     void anUpgradeMemberByMember()
     {
         ServerLab lab;

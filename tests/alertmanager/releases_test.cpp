@@ -1,4 +1,5 @@
-// What a node does differently as one release or another: groups, reminders, inhibition. Seen in the real programs.
+// Tests how grouping, repeat notifications and inhibition differ between emulated Alertmanager releases. The expected
+// values were observed in the real programs.
 
 #include "alertmanager/config/matcher_parser.h"
 #include "alertmanager/dispatch/route.h"
@@ -19,6 +20,7 @@ class ReleasesTest : public QObject {
 
     static const Traits& releaseOf(const QString& name) { return *releaseNamed(name.toStdString()); }
 
+    /// Returns the times at which the webhook was notified, in rounded seconds, e.g. "10 70 130".
     static QString told(const Stage& stage)
     {
         QStringList times;
@@ -36,7 +38,7 @@ private Q_SLOTS:
             QVERIFY(traits.knows(traits.minor) && !traits.knows(traits.minor + 1));
         }
         QVERIFY(!releaseNamed("0.29"));
-        QCOMPARE(usualRelease().name, std::string_view("0.25")); // which users rely on
+        QCOMPARE(usualRelease().name, std::string_view("0.25")); // users rely on this default
     }
 
     void rhythm_data()
@@ -80,7 +82,7 @@ private Q_SLOTS:
         QCOMPARE(told(stage), arrivals);
     }
 
-    /// Two members, of which the second waits 15 s; repeat_interval is twice group_interval.
+    /// Two members, the second with a peer wait of 15 s. repeat_interval is twice group_interval.
     void whoReminds_data()
     {
         QTest::addColumn<QString>("release");
@@ -115,7 +117,6 @@ private Q_SLOTS:
         QCOMPARE(said.join(", "), messages);
     }
 
-    /// What comes twice says why.
     void aDoubledReminderIsExplained()
     {
         std::string yaml = pipeline_test::configuration;
@@ -138,12 +139,13 @@ private Q_SLOTS:
             decisions.front().text.c_str());
     }
 
-    /// Of several sources the newest release remembers one.
+    /// When several source alerts match an inhibit rule, 0.33 remembers only one of them.
     void inhibitionByOneSource_data()
     {
         QTest::addColumn<QString>("release");
         QTest::addColumn<QString>(
-            "states"); // while both fire; when the later one is resolved; when the other is sent again
+            // The target's state while both sources fire, after the second resolves, and after the first is resent.
+            "states");
         QTest::newRow("0.25") << "0.25"
                               << "muted muted muted";
         QTest::newRow("0.28") << "0.28"
@@ -205,7 +207,7 @@ private Q_SLOTS:
         QCOMPARE(QString::fromStdString(route->groupKey(route->groupLabels(alert))), key);
     }
 
-    /// Names that would be read as something else are quoted in group keys, so that all members have the same.
+    /// Ambiguous label names are quoted, so that all members compute the same group key.
     void namesInGroupKeys()
     {
         using Type = model::Matcher::Type;

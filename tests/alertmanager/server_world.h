@@ -1,6 +1,6 @@
 #pragma once
 
-// Whole nodes in the simulated world, with a student who asks them and a webhook that they tell.
+// Fixture for tests of complete Alertmanager servers in the simulated world.
 
 #include "alertmanager/server.h"
 #include "base/json.h"
@@ -26,18 +26,18 @@ receivers:
   webhook_configs: [{url: 'http://webhook:8080/'}]
 )";
 
-/// A cluster of two with a webhook that takes everything.
+/// Starts and stops Alertmanagers by name, sends them API requests, and records their webhook notifications.
 struct ServerLab {
     std::unique_ptr<World> world = makeSimulatedWorld();
     Host& student = world->addHost({.name = "student"});
     Host& webhook = world->addHost({.name = "webhook"});
     http::Client client{student};
     std::unique_ptr<http::Server> hook;
-    std::vector<std::string> notified; ///< sender and status
+    std::vector<std::string> notified; ///< "<sender> <status>" of each webhook request
     std::map<std::string, std::unique_ptr<Node>> nodes;
     std::vector<Event> events;
-    std::string like = "0.25"; ///< of the nodes that are started from now on
-    std::function<void(Options&)> change; ///< of their other flags
+    std::string like = "0.25"; ///< value of --like for nodes started from now on
+    std::function<void(Options&)> change; ///< if set, modifies a node's options before it starts
 
     ServerLab()
     {
@@ -55,6 +55,7 @@ struct ServerLab {
     {
         world->runUntil([] { return false; }, d);
     }
+    /// Starts an Alertmanager, which joins `peer` if one is given. `config` is used only on the first start of `name`.
     Status start(const std::string& name, const std::string& peer = {}, std::string config = clusterConfiguration,
         std::vector<std::string> features = {})
     {
@@ -72,10 +73,11 @@ struct ServerLab {
             change(options);
         nodes[name] = makeServer(*world->host(name), options);
         auto started = nodes[name]->start();
-        wait(10ms); // names sort by the millisecond of the start: who starts first has position 0
+        wait(10ms); // peer names sort by start time in milliseconds, so the first node gets position 0
         return started;
     }
 
+    /// Stops the node and powers off its host. Returns false if it did not stop within 20 s.
     bool stop(const std::string& name)
     {
         bool stopped = false;
@@ -86,6 +88,7 @@ struct ServerLab {
         return inTime;
     }
 
+    /// Sends an HTTP request to `node` and waits for the response. The status is 0 if the request failed or timed out.
     http::Response ask(
         const std::string& node, const std::string& method, const std::string& path, std::string body = {})
     {
@@ -107,6 +110,7 @@ struct ServerLab {
     {
         return json::parse(ask(node, "GET", path).body).value_or(json::Value());
     }
+    /// Creates a one-hour silence on `node`. Returns its ID, or an empty string on failure.
     std::string silence(const std::string& node, const std::string& matcher = R"("name":"alertname","value":"Down")")
     {
         const auto now = world->now();

@@ -1,4 +1,4 @@
-// The window for everybody: strong contrast, large targets, less motion; what a screen reader is told, and F1.
+// Tests the accessibility features: strong contrast, large targets, screen reader announcements and the F1 help.
 
 #include "app/lab_window.h"
 #include "app/sample_snapshot.h"
@@ -147,7 +147,7 @@ private Q_SLOTS:
         QCOMPARE(teller.newsOf(snapshot), QStringList{QStringLiteral("Finished: 90 of 100 points.")});
     }
 
-    /// All four parts have something to say, on every page.
+    /// Covers the start page, the cluster page and a running exercise.
     void saysWhereOneIs()
     {
         LabWindow lab;
@@ -171,7 +171,8 @@ private:
         for (const auto* button : root.findChildren<QAbstractButton*>()) {
             if (button->objectName().startsWith(QStringLiteral("qt_")) || !button->isVisible() || !button->isEnabled())
                 continue;
-            const bool isInField = qobject_cast<const NumberField*>(button->parentWidget()); // whose edge belongs to it
+            // the field's border counts as part of the button
+            const bool isInField = qobject_cast<const NumberField*>(button->parentWidget());
             QVERIFY2((isInField ? button->parentWidget() : button)->height() >= least,
                 qPrintable(QStringLiteral("%1 %2 is %3 high")
                                .arg(button->objectName(), button->text())
@@ -179,6 +180,8 @@ private:
         }
     }
 
+    /// Presses F1 and returns the dialog's text, or an empty string if no dialog opens. Saves a screenshot unless
+    /// `screenshotName` is empty.
     QString whereText(Student& student, const QString& picture)
     {
         student.key(Qt::Key_F1);

@@ -1,4 +1,4 @@
-// What an address asks for, and what is said of its mistakes.
+// Tests parsing of the web app's URL query parameters, and the warnings for invalid ones.
 
 #include "gui/shell/asked_address.h"
 #include "support/registry.h"
@@ -17,7 +17,7 @@ private Q_SLOTS:
     {
         QTest::addColumn<QString>("query");
         QTest::addColumn<QString>("kept");
-        QTest::addColumn<QStringList>("said"); // a part of each sentence
+        QTest::addColumn<QStringList>("said"); // a substring of each expected warning
         const auto row = [](const QString& query, const QString& kept, const QStringList& said = {}) {
             QTest::newRow(qPrintable("?" + query.left(60))) << query << kept << said;
         };
@@ -82,7 +82,7 @@ private Q_SLOTS:
         QVERIFY(asked.ignored.front().startsWith(QStringLiteral("Only the first")));
     }
 
-    /// The address that the page writes has no mistake, and means the same.
+    /// A query that the app writes parses without warnings and gives the same values.
     void whatIsWrittenIsReadAgain()
     {
         const QStringList pieces{"&", "&", "=", "%", "%26", "+", "lab=", "my-lab", "silence-sync", "language=", "de",

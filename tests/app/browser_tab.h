@@ -1,6 +1,6 @@
 #pragma once
 
-// The window as it is in a browser's tab, with a history that outlives it.
+// Fixture for tests of URL and history handling in the web build.
 
 #include "app/lab_window.h"
 #include "gui/shell/navigation.h"
@@ -8,8 +8,10 @@
 
 namespace halab::test {
 
+/// Runs the main window in a fake browser tab, whose history survives reloads.
 class BrowserTab {
 public:
+    /// How the browser's history behaves. In an iframe, the history belongs to the outer page and is not changed.
     enum class History { Works, IsRefused, IsTheOuterPages };
 
     explicit BrowserTab(const QString& address, History history = History::Works)
@@ -19,26 +21,27 @@ public:
         load();
     }
 
-    /// False where the browser would have asked first.
+    /// Reloads the page. Returns false if a browser would have asked for confirmation first.
     bool reload()
     {
         const bool asks = m_navigation->isAtStake();
         load();
         return !asks;
     }
-    /// The first click.
+    /// Simulates the user's first click, after which the page may add history entries.
     void use()
     {
         m_isUsed = true;
         m_bar->used();
         settle();
     }
-    /// The browser's buttons.
+    /// Moves `delta` entries through the history, like the Back (negative) and Forward buttons.
     void go(int by)
     {
         m_bar->go(by);
         settle();
     }
+    /// Simulates typing a new URL fragment into the address bar.
     void enterFragment(const QString& fragment)
     {
         m_bar->add({.query = m_entries[m_at].query, .fragment = fragment});
@@ -46,7 +49,7 @@ public:
         settle();
     }
 
-    /// "(), [lab=x], page=y": all entries, the current one in brackets.
+    /// Returns all history entries, with the current one in brackets, e.g. "(), [lab=x], page=y".
     QString history()
     {
         settle();
@@ -64,6 +67,7 @@ public:
         return m_entries[m_at].title;
     }
     QString notice() const { return m_navigation->notices().text(); }
+    /// Fast-forwards the open lab, if any, until the notice contains `part`. Returns whether it does.
     bool says(const QString& part)
     {
         student().hurryUntil([&] { return notice().contains(part) || !window().controller().isOpen(); });
@@ -103,6 +107,7 @@ private:
         bool m_isRefused = false;
     };
 
+    /// Creates a new window for the current history entry, as a page load does.
     void load()
     {
         m_lab.reset();
@@ -117,7 +122,8 @@ private:
         settle();
     }
 
-    /// As in a browser, a step in the history is made after the call that asks for it.
+    /// Processes events and applies pending history moves. As in a browser, a move happens only after the call that
+    /// requests it has returned.
     void settle()
     {
         for (QCoreApplication::processEvents(); m_going != 0; QCoreApplication::processEvents()) {
@@ -133,6 +139,7 @@ private:
     History m_history;
     QList<app::AddressBar::Entry> m_entries;
     qsizetype m_at = 0;
+    /// History move that was requested but not yet applied, or 0.
     int m_going = 0;
     bool m_isUsed = false, m_hasLeft = false;
     std::unique_ptr<LabWindow> m_lab;

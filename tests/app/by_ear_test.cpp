@@ -1,5 +1,4 @@
-// The first exercise with the screen switched off: everything is found, read and pressed through the accessibility
-// interface alone, as a screen reader does it.
+// Completes the first exercise through the accessibility interface alone, as a screen reader user would.
 
 #include "app/lab_window.h"
 #include "gui/views/accessibility/announcer.h"
@@ -14,7 +13,7 @@ using test::Student;
 
 namespace by_ear {
 
-/// Who hears the window and cannot see it.
+/// Operates the window through QAccessible and records its announcements.
 class Listener {
 public:
     explicit Listener(LabWindow& lab)
@@ -25,7 +24,8 @@ public:
             lab.page().announcer(), &Announcer::said, &lab.window(), [this](const QString& text) { m_heard << text; });
     }
 
-    /// The first thing of this name that can be used now, also in a dialog or a menu.
+    /// Returns the first visible, enabled element with this name and an action, or nullptr. Searches an open menu or
+    /// dialog first.
     QAccessibleInterface* find(const QString& name, QAccessible::Role role = QAccessible::NoRole) const
     {
         for (QWidget* top : {QApplication::activePopupWidget(), QApplication::activeModalWidget()})
@@ -35,6 +35,7 @@ public:
         return findIn(m_root, name, role);
     }
 
+    // Waits for the element, then presses or toggles it. Returns false if that is not possible.
     bool press(const QString& name, QAccessible::Role role = QAccessible::NoRole)
     {
         QAccessibleInterface* thing = nullptr;
@@ -82,7 +83,7 @@ private:
     }
 
     QAccessibleInterface* m_root;
-    Student m_student; ///< it only waits
+    Student m_student; ///< used only for waiting
     QStringList m_heard;
 };
 
@@ -123,14 +124,14 @@ private Q_SLOTS:
     }
 
 private:
-    /// As the start page calls the first exercise.
+    /// Returns the accessible name of the first exercise on the start page.
     static QString titleOf(LabWindow& lab)
     {
         auto* row = lab.window().findChild<QAbstractButton*>(QStringLiteral("lab:silence-sync"));
         return row ? QAccessible::queryAccessibleInterface(row)->text(QAccessible::Name) : QString();
     }
 
-    /// The button says which silence it ends, by its id.
+    /// Waits for the Expire button and returns its accessible name, which contains the silence ID.
     static QString expireName(LabWindow& lab)
     {
         QAbstractButton* button = nullptr;

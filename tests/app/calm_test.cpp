@@ -1,5 +1,5 @@
-// The calm view of an exercise: what a student sees before the first click, how the panel of a node opens and closes,
-// and how everything else is brought back.
+// Tests the simplified ("calm") view of an exercise: the initial controls, opening and closing the node inspector, and
+// switching the details back on.
 
 #include "app/lab_window.h"
 #include "gui/inspector/configuration/configuration_page.h"
@@ -28,7 +28,7 @@ namespace {
 
 QRect seatOf(const QWidget* widget) { return {widget->mapTo(widget->window(), QPoint()), widget->size()}; }
 
-/// What can be pressed, chosen or typed into.
+/// Returns the object names of all visible, enabled buttons and input fields.
 QStringList controlsOf(const QWidget& window)
 {
     QStringList out;
@@ -46,7 +46,7 @@ QStringList controlsOf(const QWidget& window)
 class CalmTest : public QObject {
     Q_OBJECT
 
-    /// An exercise at its first step, without details.
+    /// A window with an exercise open at its first step and the details hidden.
     struct Calm {
         explicit Calm(QSize size = {1440, 900}, const char* id = "lose-one-prometheus", const char* step = "predict")
             : lab((QSettings().setValue(QStringLiteral("details"), false), size))
@@ -58,7 +58,7 @@ class CalmTest : public QObject {
         LabPage& page() { return lab.page(); }
         QWidget* inspector() { return lab.page().run()->right(); }
         QWidget* picture() { return lab.page().run()->canvas(); }
-        /// Both predictions of the first step.
+        /// Answers both predictions of the first step and waits for the next step.
         void predict()
         {
             lab.window().controller().answer(QStringLiteral("notifications"), QStringLiteral("2"));
@@ -89,11 +89,11 @@ private Q_SLOTS:
         QVERIFY(!t.inspector()->isVisible() && !t.page().history()->isVisible());
         QVERIFY(!t.lab.window().menuBar()->isVisible());
         const auto progress = t.student.find<QLabel>(QStringLiteral("progress"));
-        const bool isWide = size.width() >= 1440; // else the segments alone say it
+        const bool isWide = size.width() >= 1440; // narrower windows show only the progress segments
         QVERIFY(!isWide || (progress && progress->text().startsWith(QStringLiteral("Step 1 of "))));
     }
 
-    /// One click opens it, and the picture makes room; Esc and × close it.
+    /// Clicking a node opens the inspector and shrinks the topology view. Esc and × close it.
     void aNodeOpensAndCloses_data() { sizes(); }
 
     void aNodeOpensAndCloses()
@@ -125,7 +125,8 @@ private Q_SLOTS:
         QTRY_COMPARE_WITH_TIMEOUT(t.page().guide()->width(), guide, test::patience);
     }
 
-    /// Esc ends what is offered, and once too often it must not lead to the picture, whose letters stop nodes.
+    /// Esc closes the completion popup. An extra Esc must not move the focus to the topology view, where letter keys
+    /// stop nodes.
     void whoWritesStaysInTheField()
     {
         Calm t;
@@ -142,7 +143,7 @@ private Q_SLOTS:
         QCOMPARE(editor->text().size(), before.size() + 2);
     }
 
-    /// Stop, Kill, Pause and Restart stay, whatever page is open and whatever the node does.
+    /// Stop, Kill, Pause and Restart do not move when the tab or the node's state changes.
     void theButtonsOfANodeStandStill_data() { sizes(); }
 
     void theButtonsOfANodeStandStill()
@@ -175,14 +176,14 @@ private Q_SLOTS:
         QCOMPARE(places(), expected);
     }
 
-    /// By keyboard alone: from pane to pane, into a node and out of it, to the details and back.
+    /// Covers moving between panes, opening and closing the inspector, and toggling the details.
     void byKeyboard()
     {
         Calm t;
         t.student.key(Qt::Key_1, Qt::ControlModifier);
         QVERIFY(t.page().topology()->hasFocus());
         t.student.key(Qt::Key_Right);
-        QVERIFY(!t.inspector()->isVisible()); // who only passes by opens nothing
+        QVERIFY(!t.inspector()->isVisible()); // moving over a node does not open it
         t.student.key(Qt::Key_Return);
         QVERIFY(t.inspector()->isVisible());
         t.student.key(Qt::Key_F6);
@@ -202,7 +203,7 @@ private Q_SLOTS:
         t.student.key(Qt::Key_Escape);
     }
 
-    /// All that there was before stands where it was, and the choice counts the next time.
+    /// Switching the details on shows all panes and controls, and the setting applies to the next window.
     void detailsAreRemembered()
     {
         {
@@ -220,12 +221,12 @@ private Q_SLOTS:
         Student student(lab.window());
         student.click(student.find(QStringLiteral("details")));
         QVERIFY(!lab.page().history()->isVisible());
-        student.key(Qt::Key_4, Qt::ControlModifier); // a page of the details brings them, for this time
+        student.key(Qt::Key_4, Qt::ControlModifier); // a tab's shortcut shows the details without saving the setting
         QVERIFY(lab.page().history()->isVisible());
         QVERIFY(!QSettings().value(QStringLiteral("details")).toBool());
     }
 
-    /// What came of a step stays until the student goes on, and opens again from the bar.
+    /// A finished step can also be reopened from the progress bar.
     void aFinishedStepIsRead()
     {
         Calm t;
@@ -246,7 +247,7 @@ private Q_SLOTS:
 
     void toTheEnd_data() { sizes(); }
 
-    /// Pictures of the main moment and of the end.
+    /// Also saves screenshots of the main step and the final page.
     void toTheEnd()
     {
         QFETCH(QSize, size);
@@ -271,7 +272,7 @@ private Q_SLOTS:
             QVERIFY2(t.student.hurryUntil([&] { return t.student.step() != step && !t.student.step().isEmpty(); }),
                 t.student.story());
         }
-        QVERIFY(!t.student.find(QStringLiteral("finishHome"))); // what came of the last step is read first
+        QVERIFY(!t.student.find(QStringLiteral("finishHome"))); // the result of the last step is shown first
         t.student.click(t.student.find(QStringLiteral("nextStep")));
         QVERIFY(t.student.find(QStringLiteral("finishHome")));
         t.lab.pictures(QStringLiteral("calm-end-") + tag);

@@ -1,5 +1,5 @@
-// Cards that change are whole at once. On a slow machine the next change comes before the event loop has caught up, so
-// these tests do not let it run.
+// Tests that CardList lays out changed cards immediately. On a slow machine the next update arrives before the event
+// loop has caught up, so these tests do not run it after an update.
 
 #include "app/painted_texts.h"
 #include "app/waiting.h"

@@ -1,4 +1,4 @@
-// Charts are drawn by Qt Charts on a desktop, and by a painter of our own in a browser. Both say the same.
+// Tests that the two chart renderers agree: Qt Charts on the desktop, and PaintedChart in the browser.
 
 #include "app/lab_window.h"
 #include "gui/inspector/figures/cost_chart.h"
@@ -36,7 +36,7 @@ QueryAnswerPtr wave(int count)
         AnswerSeries one;
         one.text = QString::number(i);
         for (int at = 0; at <= 300; at += 5)
-            if (i != 1 || at < 100 || at > 140) // one has a gap
+            if (i != 1 || at < 100 || at > 140) // the second series has a gap
                 one.points << QPointF(start + at, 1200 * (i + 1) + 500 * std::sin(at / 30.0 + i));
         answer->points += one.points.size();
         answer->series << one;
@@ -112,7 +112,6 @@ private Q_SLOTS:
         Theme::instance().apply(Theme::Mode::Light);
     }
 
-    /// A value is found where it was drawn.
     void placesAreThoseOfTheAxes()
     {
         for (const bool isOurs : {false, true}) {
@@ -135,6 +134,8 @@ private Q_SLOTS:
     }
 
 private:
+    /// Renders a sample chart with `drawing`. `chartIndex` is 0 for lines, 1 stacked, 2 gossip spread, 3 scrape cost
+    /// and 4 empty.
     static QImage drawn(int which, std::unique_ptr<ChartDrawing> drawing)
     {
         RangeChart range;
@@ -159,7 +160,8 @@ private:
         return image;
     }
 
-    /// Of all dots; a line that lies a little beside the other one counts.
+    /// Returns the fraction of pixels whose brightness differs noticeably. A slightly offset line counts as a
+    /// difference.
     static double differing(const QImage& one, const QImage& other)
     {
         int count = 0;

@@ -1,4 +1,4 @@
-// A class around a teacher's own lab, a machine that two students share, and what the teacher is told in time.
+// Tests classes that use a teacher's custom lab, two students sharing a machine, and the warnings shown to the teacher.
 
 #include "app/lab_window.h"
 #include "base/compression.h"
@@ -54,7 +54,7 @@ class ClassLabsTest : public QObject {
         return label ? label->text() : QString();
     }
 
-    /// From the dialog on, at a port that is free.
+    /// Enters a free port in the "open class" dialog, which must be showing, and confirms it.
     static void openClass(Student& teacher)
     {
         ClassDesk probe;
@@ -70,6 +70,7 @@ class ClassLabsTest : public QObject {
         lab.window().teaching().seat()->join({.host = "127.0.0.1", .port = desk.address().port}, QLatin1String(name));
     }
 
+    /// Waits for `step`, answers its question (which has the same ID) with `value`, and waits for `nextStep`.
     static void answer(LabWindow& lab, const char* step, const char* value, const char* next)
     {
         Student student(lab.window());
@@ -107,7 +108,8 @@ private Q_SLOTS:
         const auto view = [&](Duration later = {}) {
             return seatViewOf(desk.roster().seats().at(1), desk.roster().task(), desk.lessons(), desk.now() + later);
         };
-        QSettings().remove(QStringLiteral("agreed")); // the student has a machine of her own
+        // the student's machine would not have the teacher's consent stored
+        QSettings().remove(QStringLiteral("agreed"));
         join(students, desk, "Anna");
         QVERIFY(student.waitFor([&] { return student.find(QStringLiteral("openingDialog")) != nullptr; }));
         student.find<QDialog>(QStringLiteral("openingDialog"))->reject();
@@ -125,7 +127,7 @@ private Q_SLOTS:
         QVERIFY(student.waitFor([&] { return strip->message().contains(u"At night"); }));
         answer(students, "when", "always", "finished");
 
-        // She goes on, to the exercise of ours that calls itself the same.
+        // The student moves on to the built-in exercise that has the same ID.
         students.open(QStringLiteral("silence-sync"));
         QVERIFY(strip->message().isEmpty());
         QVERIFY(student.waitFor([&] { return desk.roster().seats().at(1).progress.lab == "silence-sync"; }));
@@ -137,18 +139,18 @@ private Q_SLOTS:
 
         QVERIFY(!teacher.find(QStringLiteral("sendAgain")));
         QVERIFY(test::writeTeachersLab(pager(), test::teachersLab().replace("Our pager", "Our new pager")));
-        teachers.window().teaching().openClass(); // she comes back to it
+        teachers.window().teaching().openClass(); // returns to the open class
         QVERIFY(teacher.waitFor([&] { return teacher.find(QStringLiteral("sendAgain")) != nullptr; }));
         teachers.pictures(QStringLiteral("class-own-lab"));
         press(teacher, "sendAgain");
         press(teacher, "yes");
-        press(student, "open"); // another version is asked about again
+        press(student, "open"); // a changed lab needs consent again
         QVERIFY(
             student.waitFor([&] { return student.snapshot() && student.snapshot()->guide.title == "Our new pager"; }));
         QVERIFY(view().isDone && !desk.hasLabChanged());
     }
 
-    /// As after a reload, or in a link that was opened before the exercise had caught up.
+    /// This happens after a reload, or when a link is opened and the exercise has not caught up yet.
     void aStartingLabHidesNoPoints_data()
     {
         QTest::addColumn<QString>("lab");
@@ -169,7 +171,7 @@ private Q_SLOTS:
         QTEST(seatViewOf(seat, {.lab = "a"}, Lessons(), zeroTime).points, "shownPoints");
     }
 
-    /// One of ours that the student's HA Lab lacks, then one from the folder of the teacher's own.
+    /// Covers a built-in lab that the student's installation lacks, then one from the teacher's custom labs folder.
     void theClassSendsWhatIsListed()
     {
         QVERIFY(test::writeTeachersLab(ownLabsFolder() + QStringLiteral("/night")));
@@ -266,7 +268,8 @@ private Q_SLOTS:
             QCOMPARE(parcelOf(lab.folder).objection, QString());
     }
 
-    /// She is asked before the class opens, sees who lacks the lab, and finds her way back, also after a crash.
+    /// The teacher is warned about a secret before the class opens, sees who lacks the lab, and can return to the
+    /// class, even after a crash.
     void theTeacherIsTold()
     {
         QVERIFY(test::writeTeachersLab(pager(), test::teachersLab(), "global: {smtp_auth_password: hunter2}\n"));
@@ -329,7 +332,7 @@ private Q_SLOTS:
         QCOMPARE(desk.lesson().title, QStringLiteral("Our pager"));
     }
 
-    /// Two windows with the same settings, as two tabs have them.
+    /// The two windows share their settings, as two browser tabs do.
     void nobodyGetsAnothersSeatOrPoints()
     {
         ClassDesk desk;

@@ -1,7 +1,7 @@
-// A class in the real window: it is opened, joined, helped, paused and saved; and thirty students are no load.
+// Tests a class in the real window: opening, joining, sending hints, pausing, saving, and behaviour under load.
 //
-// HALAB_STUDENTS=30 plays the whole class, each student a process of its own; without it there are a few. The test
-// prints how long the window took, and judges only what they see.
+// The load test runs each student as a separate process. HALAB_STUDENTS sets their number (default 5; 30 is a full
+// class). Timings are printed but not asserted; only the displayed state is.
 
 #include "app/lab_window.h"
 #include "app/sample_class.h"
@@ -103,12 +103,13 @@ private Q_SLOTS:
         QVERIFY(lab.window().teaching().page()->isVisible());
         lab.picture(QStringLiteral("class-empty"));
 
-        // A second class at the same place is refused in words.
+        // A second class on the same address fails to open.
         ClassDesk other;
         QVERIFY(!other.open({IpAddress::v4(127, 0, 0, 1), port}, {}, {}));
     }
 
-    /// Before the lesson: what a phone does, done by this machine, which does not count; and advice where nobody comes.
+    /// A request from this machine does not prove that students can connect. Firewall advice appears if no request
+    /// arrives.
     void theTeacherTestsTheNetwork()
     {
         OpenClassDialog dialog(QStringLiteral("Exercise"),
@@ -145,7 +146,7 @@ private Q_SLOTS:
         QVERIFY2(desk.open({IpAddress::v4(127, 0, 0, 1), port}, {}, {}), "the class needs the same port");
     }
 
-    /// Two real windows: a student joins with the code, gets a hint, is watched and paused.
+    /// Uses two real windows. The student joins with the class code.
     void aStudentIsHelped()
     {
         ClassDesk desk;
@@ -182,7 +183,7 @@ private Q_SLOTS:
         QVERIFY(student.waitFor([&] { return strip->message().contains(u"Look at <i>Silences</i>."); }));
         lab.picture(QStringLiteral("class-student"));
 
-        // The teacher looks at the lab itself, and the student knows.
+        // The teacher watches the student's lab, and the student is notified.
         const auto* watch = page.watch();
         QTest::mouseClick(page.panel()->findChild<QPushButton*>(QStringLiteral("watchSeat")), Qt::LeftButton);
         const auto seen = [&](lab::NodeState state) {
@@ -224,7 +225,7 @@ private Q_SLOTS:
         QVERIFY(!lab.window().teaching().seat()->isIn());
     }
 
-    /// A second exercise in the same class: it opens at the student's, and both are in the results.
+    /// The second exercise opens in the student's window, and both appear in the results.
     void theClassGoesOn()
     {
         test::LabWindow teachers, students;
@@ -261,7 +262,7 @@ private Q_SLOTS:
         students.window().teaching().seat()->leave();
     }
 
-    /// A picture holds what somebody else has sent: what would be markup or hide stays a text.
+    /// The lab state comes from another machine, so control and bidi characters in names must be escaped.
     void aLabIsThereAsItWasSent()
     {
         const auto sample = test::sampleSnapshot();
@@ -296,7 +297,7 @@ private Q_SLOTS:
             const auto way = grid.card(2)->pos() - card->pos();
             QTest::mousePress(card, Qt::LeftButton, {}, grip);
             constexpr int steps = 5;
-            for (int i = 1; i <= steps; ++i) { // the card moves along, so that each step is a piece of the way
+            for (int i = 1; i <= steps; ++i) { // the card follows the pointer, so each move is relative
                 const QPointF at = QPointF(grip) + QPointF(way) / steps;
                 QMouseEvent move(QEvent::MouseMove, at, card->mapToGlobal(at), Qt::NoButton, Qt::LeftButton, {});
                 QApplication::sendEvent(card, &move);
@@ -382,14 +383,14 @@ private Q_SLOTS:
         };
         QVERIFY(test::waitFor([&] { return all([](const auto&) { return true; }); }));
 
-        // How long the window's thread had no time for its user, while all work and some are lost.
+        // Measure the longest stall of the GUI thread while all students work and some lose their connection.
         int longest = 0;
         QElapsedTimer since;
         QTimer pulse;
         connect(&pulse, &QTimer::timeout, this, [&] { longest = std::max(longest, int(since.restart())); });
         since.start();
         pulse.start(5);
-        const int rounds = wanted > 0 ? 50 : 10; // of each student's work, which passes one more check
+        const int rounds = wanted > 0 ? 50 : 10; // each round of a student passes one more check
         QVERIFY(test::waitFor([&] { return all([&](const auto& seat) { return seat.progress.passed >= rounds; }); }));
         pulse.stop();
 
@@ -407,7 +408,7 @@ private Q_SLOTS:
         const auto took = told.elapsed();
         qInfo("%d students: all are shown after %lld ms; the window was busy for %d ms at most", count, took, longest);
 
-        // The teacher's program has ended and is there again: everybody sits where they sat.
+        // After the teacher's program restarts, every student gets the same seat again.
         const auto seatsByName = [&] {
             std::map<std::string, int> seats;
             for (const auto& [number, seat] : desk.roster().seats())
@@ -418,7 +419,7 @@ private Q_SLOTS:
         const auto before = seatsByName();
         const auto kept = classroom::keptClassFrom(classroom::keptClassOf(desk.roster(), desk.now()));
         desk.close();
-        QTcpServer gone; // turns away each student who tries, as a machine without the program does
+        QTcpServer gone; // aborts every connection, as if the teacher's program were not running
         QVERIFY(gone.listen(QHostAddress::LocalHost, address.port));
         int refused = 0;
         QVERIFY(test::waitFor([&] {
@@ -440,7 +441,7 @@ private Q_SLOTS:
             QVERIFY(student->waitForFinished(test::patience));
     }
 
-    /// A lesson of half an hour, told by hand: some are stuck, some are done, one is gone.
+    /// Uses a scripted half-hour lesson in which some students are stuck, some are done and one is disconnected.
     void pictures()
     {
         ClassDesk desk;
@@ -472,7 +473,7 @@ private Q_SLOTS:
 private:
     static std::string folderOf(const char* lab) { return test::LabWindow::labs().toStdString() + '/' + lab; }
 
-    /// One that was free a moment ago.
+    /// Returns a port that was free a moment ago.
     static std::uint16_t freePort()
     {
         ClassDesk desk;

@@ -1,7 +1,6 @@
 #pragma once
 
-// What makes a window wrong and needs no eye: texts with less room than they need, and widgets that stand out of their
-// parent.
+// Detects layout errors in tests: text with too little space, and widgets that extend beyond their parent.
 
 #include "gui/kit/widgets/elided_label.h"
 
@@ -21,14 +20,15 @@ inline bool scrolls(const QWidget* widget)
     return false;
 }
 
-inline constexpr int edgeOfLines = 3; ///< around the letters, all in all
+inline constexpr int edgeOfLines = 3; ///< total pixels of padding around a text that may be cut off
 
-/// Of a text the letters must have room: a low pane may take a little of the edge around them.
+/// Returns the size that the widget needs to show its text, allowing a short pane to cut off some padding. A dimension
+/// of 0 means no requirement.
 inline QSize roomNeeded(const QWidget* widget)
 {
     const auto* label = qobject_cast<const QLabel*>(widget);
     if (label && label->text().isEmpty())
-        return {0, 0}; // a symbol
+        return {0, 0}; // an icon
     if (label && label->wordWrap())
         return {0, label->heightForWidth(widget->width()) - edgeOfLines};
     const bool isText =
@@ -36,7 +36,7 @@ inline QSize roomNeeded(const QWidget* widget)
     return isText ? QSize(widget->minimumSizeHint().width(), widget->fontMetrics().height()) : QSize(0, 0);
 }
 
-/// A line for each, with sizes.
+/// Returns a description, with sizes, of each visible widget under `root` that is too small or overflows its parent.
 inline QStringList clipped(const QWidget& root)
 {
     QStringList bad;

@@ -1,4 +1,4 @@
-// The page where a cluster of one's own begins: built from numbers, opened from files, started again.
+// Tests the page on which users start their own cluster: from node counts, from files, or from the recent list.
 
 #include "app/lab_window.h"
 #include "app/own_cluster_files.h"
@@ -29,7 +29,7 @@ class ClusterPageTest : public QObject {
         return shown ? int(std::ranges::count(shown->nodes, kind, &lab::NodeView::kind)) : 0;
     }
 
-    /// Drags files over the window and drops them; false: they are refused before.
+    /// Drags the files onto the window and drops them. Returns false if the window rejects the drag.
     static bool drop(app::MainWindow& window, const QStringList& paths)
     {
         QMimeData data;
@@ -89,13 +89,13 @@ private Q_SLOTS:
         QVERIFY(student.tabToName(QStringLiteral("startCluster")));
         student.key(Qt::Key_Return);
         QVERIFY2(student.waitFor([&] { return nodes(student, lab::NodeKind::Target) == 3; }), student.story());
-        student.key(Qt::Key_Left, Qt::AltModifier); // back, to where it was built
+        student.key(Qt::Key_Left, Qt::AltModifier); // back to the cluster page
         QVERIFY(lab.window().pages().cluster()->isVisible());
         student.key(Qt::Key_Left, Qt::AltModifier);
         QVERIFY(lab.window().homePage()->isVisible());
     }
 
-    /// A plain alertmanager.yml becomes a pair, whose chat is played by a stand-in.
+    /// A plain alertmanager.yml becomes a pair of Alertmanagers, with a stand-in for its chat receiver.
     void aFileIsDropped()
     {
         const OwnFolder folder;
@@ -121,7 +121,7 @@ private Q_SLOTS:
         QVERIFY(lab.window().homePage()->isVisible());
     }
 
-    /// The page stays, and shows the parser's own words with file and line.
+    /// The page stays open and shows the parser's message with file and line.
     void aMistakeIsTold_data()
     {
         QTest::addColumn<QByteArray>("text");
@@ -148,7 +148,7 @@ private Q_SLOTS:
             QStringLiteral("cluster-mistake-") + QString::fromLatin1(QTest::currentDataTag()).replace(u' ', u'-'));
     }
 
-    /// Recent ones start again; one whose file is gone is not listed, and each can be forgotten.
+    /// A recent cluster can be restarted or removed from the list. It is hidden while its file is missing.
     void recentOnes()
     {
         const OwnFolder folder;
@@ -173,7 +173,7 @@ private Q_SLOTS:
         QVERIFY(QFile::remove(compose));
         lab.window().goHome();
         QVERIFY(student.waitFor([&] { return !isThere(); }));
-        folder.writeCompose(); // its drive is back
+        folder.writeCompose(); // as if its drive were mounted again
         lab.window().labs().showClusterPage();
         QVERIFY(student.waitFor(isThere));
         Q_EMIT card->forgetWanted();
@@ -201,7 +201,7 @@ private Q_SLOTS:
         lab.picture(QStringLiteral("home-own-") + name);
         lab.window().labs().showClusterPage();
         lab.picture(QStringLiteral("cluster-new-") + name);
-        // Whatever the width: nothing is cut off at the side.
+        // No button may be clipped horizontally, at any width.
         const auto* page = lab.window().pages().cluster();
         for (const auto* button : page->findChildren<QPushButton*>()) {
             const int left = button->mapTo(page, QPoint()).x();

@@ -1,4 +1,5 @@
-// Code in a lab's text: blocks keep their lines, and a name is not broken at the end of a line.
+// Tests the rendering of code in lab texts: code blocks keep their line breaks, and identifiers are not split across
+// lines.
 
 #include "exercise/code_blocks.h"
 #include "gui/kit/widgets/markup.h"
@@ -15,7 +16,7 @@ using namespace halab::app;
 
 namespace code_in_texts {
 
-/// The text with ¦ wherever Qt may end a line inside a word.
+/// Returns `text` with ¦ inserted wherever Qt may break a line inside a word.
 QString withBreaksShown(const QString& text)
 {
     QTextBoundaryFinder finder(QTextBoundaryFinder::Line, text);
@@ -48,7 +49,7 @@ private Q_SLOTS:
         row("markup is text", "```\n<b>*a*</b>\n```", "[&lt;b&gt;*a*&lt;/b&gt;]");
         row("within a line", "```a``` b", "<code>a</code> b");
     }
-    /// As the guide and the reports get them; [ ] is a block.
+    /// Checks the HTML used by the guide and the reports. In the expected text, [ ] marks a code block.
     void blocks()
     {
         QFETCH(QString, markdown);

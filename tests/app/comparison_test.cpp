@@ -1,4 +1,4 @@
-// Two members side by side: what differs is marked and stands first.
+// Tests the table that compares the state of two cluster members.
 
 #include "gui/inspector/figures/comparison.h"
 #include "support/registry.h"
@@ -59,7 +59,6 @@ private Q_SLOTS:
         QVERIFY(out.table.rows[0].toolTip.contains(QStringLiteral("differs")));
     }
 
-    /// Who does not answer has no opinion.
     void silenceIsNoDifference()
     {
         auto away = holdings("am-2", {});

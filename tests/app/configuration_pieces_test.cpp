@@ -1,4 +1,4 @@
-// What the configuration page is made of, without a window: differences, messages at their lines, drafts.
+// Tests the logic behind the configuration page, without a window: diffs, validation, completion and drafts.
 
 #include "gui/inspector/configuration/draft.h"
 #include "gui/inspector/configuration/file_completions.h"
@@ -166,7 +166,7 @@ private Q_SLOTS:
         row("plain already", "global: {scrape_interval: 1s, scrape_timeout: 2s}\n", "greater than", "");
     }
 
-    /// The message stays as the program has it.
+    /// The original error message is preserved next to the explanation.
     void plainSentences()
     {
         QFETCH(QString, text);
@@ -183,7 +183,7 @@ private Q_SLOTS:
     {
         QTest::addColumn<QString>("name");
         QTest::addColumn<QString>("value");
-        QTest::addColumn<QString>("meant"); // the argument, or a part of the refusal
+        QTest::addColumn<QString>("meant"); // the resulting argument, or a substring of the error
         const auto row = [](const char* name, const char* value, const char* meant) {
             QTest::addRow("%s|%s", name, value)
                 << QString::fromUtf8(name) << QString::fromUtf8(value) << QString::fromUtf8(meant);
@@ -223,7 +223,7 @@ private Q_SLOTS:
         row("--storage.path=/b", "", "--storage.path is in the list twice");
     }
 
-    /// Each row becomes an argument or is refused. None is left out.
+    /// Every non-empty row either becomes an argument or is rejected. None is silently dropped.
     void typedFlags()
     {
         QFETCH(QString, name);
@@ -241,7 +241,7 @@ private Q_SLOTS:
             QCOMPARE(QString::fromStdString(argumentsOf({*flag}).front()), meant);
     }
 
-    /// An address at which nobody takes an alert is no mistake of the file, and is told all the same.
+    /// An address at which no Alertmanager accepts alerts is valid configuration, but still gets a warning.
     void addresses()
     {
         using enum lab::NodeKind;
@@ -253,7 +253,7 @@ private Q_SLOTS:
         QVERIFY(!found[0].isError && found[0].text.startsWith("9094 is the gossip port"));
         QCOMPARE(found[0].fix, QStringLiteral("am-1:9093"));
         QCOMPARE(found[1].text, QStringLiteral("This lab has no node called am-3."));
-        // Who has am-1 already does not mean it a second time.
+        // No fix is offered if it would duplicate an existing target.
         const auto twice = findingsOf({.path = "/c.yml",
             .text = QString(text).replace(QStringLiteral("am-3"), QStringLiteral("am-1")),
             .nodes = {{"am-1", Alertmanager}, {"am-2", Alertmanager}}});
@@ -302,7 +302,7 @@ private Q_SLOTS:
         QTEST(found.offers.isEmpty() ? QString() : found.offers.front().text, "first");
     }
 
-    /// Of the key under the place, or of the value there: the cursor is at the |.
+    /// `|` is the cursor, which may be in the key or in its value.
     void whatAKeyMeans_data()
     {
         QTest::addColumn<QString>("text");
@@ -350,7 +350,7 @@ private Q_SLOTS:
         QCOMPARE(found[1].line, 2);
     }
 
-    /// What is typed stays while the node's file changes below it; what nobody typed follows the node.
+    /// Edited text is preserved when the node's file changes. Unedited text follows the node.
     void aDraft()
     {
         const std::vector<std::string> flags{"--cluster.peer=a:9094", "--cluster.peer=b:9094"};
@@ -375,13 +375,13 @@ private Q_SLOTS:
         draft.undo();
         const auto back = draft.send("am", true);
         QCOMPARE(back[0].text, std::string("a: 4\n"));
-        QVERIFY(back[1].flags.at("log.level").empty()); // not given any more
+        QVERIFY(back[1].flags.at("log.level").empty()); // the flag is removed
         QVERIFY(!draft.canUndo());
         draft.restore();
         QCOMPARE(draft.files().front().written, QStringLiteral("a: 1\n"));
     }
 
-    /// After the lab has written its own solution.
+    /// A draft is discarded after the lab has applied its own solution.
     void aDraftIsDropped()
     {
         Draft draft;
@@ -398,7 +398,7 @@ private Q_SLOTS:
         QCOMPARE(draft.flags(), (QList<FlagText>{{"cluster.peer", "b:9094"}}));
     }
 
-    /// What cannot be seen is spelled out, and then not written back by mistake.
+    /// Invisible characters are shown escaped, and the escaped text must not be written back by accident.
     void aFileWithHiddenCharacters()
     {
         Draft draft;

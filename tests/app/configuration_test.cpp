@@ -1,4 +1,4 @@
-// A student changes what nodes run with: files, flags, and the ways back.
+// Tests the configuration page in the real window: editing a node's files and flags, and undoing the changes.
 
 #include "app/lab_window.h"
 #include "gui/inspector/configuration/configuration_page.h"
@@ -43,7 +43,7 @@ private Q_SLOTS:
         m_lab.reset();
     }
 
-    /// Keys alone: to the editor, a target less, Ctrl+Enter. Then the mouse alone takes it back.
+    /// Removes a target and reloads using only the keyboard, then undoes it using only the mouse.
     void aReloadChangesWhatTheNodeDoes()
     {
         look("prometheus-1");
@@ -56,13 +56,13 @@ private Q_SLOTS:
         while (!page().editor()->textCursor().block().text().contains(QStringLiteral("alertmanager-2:9093")))
             m_student->key(Qt::Key_Up);
         m_student->key(Qt::Key_Home);
-        m_student->key(Qt::Key_Home); // before its blanks
+        m_student->key(Qt::Key_Home); // before the indentation
         m_student->key(Qt::Key_Down, Qt::ShiftModifier);
         m_student->key(Qt::Key_Delete);
         QCOMPARE(page().editor()->document()->blockCount(), lines - 1);
         QVERIFY(says("Not loaded yet"));
         const auto* difference = m_lab->window().findChild<QLabel*>(QStringLiteral("configurationDifference"));
-        // Compared when nobody types any more; what a node has read may be told before.
+        // The diff is computed only once typing pauses, so the status may update first.
         QVERIFY2(m_student->waitFor([&] { return difference->text().startsWith(QStringLiteral("1 line")); }),
             qPrintable(difference->text()));
         m_student->key(Qt::Key_Return, Qt::ControlModifier);
@@ -75,7 +75,7 @@ private Q_SLOTS:
         QVERIFY(page().editor()->text().contains(QStringLiteral("    - alertmanager-2:9093")));
     }
 
-    /// The message stands at its line in the program's words; the node refuses the file, and goes on with the old one.
+    /// The server's error message is shown at its line, and the node keeps running with the old file.
     void aBrokenFileStaysOut()
     {
         look("prometheus-1");
@@ -117,7 +117,6 @@ private Q_SLOTS:
         QVERIFY(m_student->waitFor([&] { return page().editor()->findings().isEmpty(); }));
     }
 
-    /// A new job is written with what is offered, and a word that is wrong with what was meant.
     void whatIsOffered()
     {
         look("prometheus-1");
@@ -149,7 +148,7 @@ private Q_SLOTS:
         QVERIFY(says("In use since"));
     }
 
-    /// By pointing at it, and by F1 where the cursor is; elsewhere F1 is the window's.
+    /// Help appears on hover, and on F1 for the key at the cursor. Elsewhere F1 opens the window's help.
     void whatAKeyMeans()
     {
         look("prometheus-1");
@@ -168,7 +167,7 @@ private Q_SLOTS:
         QToolTip::hideText();
     }
 
-    /// Its text takes the place of what is written; Ctrl+Z brings that back. What is no text stays out.
+    /// Ctrl+Z restores the previous text. Binary files are rejected.
     void aFileIsDropped()
     {
         look("prometheus-1");
@@ -203,7 +202,7 @@ private Q_SLOTS:
             banner ? qPrintable(banner->text()) : "nothing is said");
     }
 
-    /// Another file of the same node, a click on the bar puts its line back.
+    /// Uses the node's rules file rather than its main file.
     void aLineIsPutBack()
     {
         look("prometheus-2");
@@ -224,13 +223,13 @@ private Q_SLOTS:
         goTo("severity: pager");
         QTest::mouseClick(bar, Qt::LeftButton, {}, {bar->width() - 4, page().editor()->cursorRect().center().y()});
         QCOMPARE(page().editor()->text(), before);
-        // One compares the file with the other server's.
+        // The same file stays selected on the other server, so that the two can be compared.
         look("prometheus-1");
         QCOMPARE(page().files()->current(), QStringLiteral("/etc/prometheus/rules.yml"));
         m_student->click(page().files()->button(QStringLiteral("/etc/prometheus/prometheus.yml")));
     }
 
-    /// A receiver has flags alone. What its program would refuse is said, and the node goes on.
+    /// A receiver has flags but no files. Invalid flags are reported, and the node keeps running.
     void aRestartWithOtherFlags()
     {
         look("webhook");
@@ -253,7 +252,7 @@ private Q_SLOTS:
         QVERIFY(m_student->waitFor([&] { return flagsOf("webhook").empty(); }));
     }
 
-    /// The buttons at the top and the menu in the picture use what is written on the page, as its own button does.
+    /// The inspector's Restart button and the node's context menu apply the edits, just like the page's own button.
     void anotherRestartUsesWhatIsWritten()
     {
         look("webhook");
@@ -288,14 +287,14 @@ private Q_SLOTS:
         QVERIFY(says("In use since"));
     }
 
-    /// One more peer: a flag that is given twice.
+    /// Adds a second --cluster.peer.
     void aFlagThatRepeats()
     {
         look("alertmanager-2");
         m_student->click(page().files()->button(ConfigurationPage::flagsTab));
         m_student->click(m_student->find(QStringLiteral("addFlag")));
         m_student->type(QStringLiteral("--cluster.peer"));
-        m_student->key(Qt::Key_Escape); // what is offered
+        m_student->key(Qt::Key_Escape); // closes the completion popup
         page().flags()->rows().last()->valueField()->setFocus(Qt::TabFocusReason);
         m_student->type(QStringLiteral("alertmanager-2:9094"));
         m_lab->pictures(QStringLiteral("configuration-flags"));
@@ -316,12 +315,12 @@ private Q_SLOTS:
         QVERIFY(page().editor()->isVisible() && !page().flags()->isVisible());
     }
 
-    /// A button that cannot be pressed any more must not hand the focus to one that leaves the lab.
+    /// A button that becomes disabled must not pass the focus to one that leaves the lab.
     void theFocusStaysInTheInspector()
     {
         look("alertmanager-2");
         auto* restart = m_student->find(QStringLiteral("configurationRestart"));
-        QVERIFY(restart && says("In use since")); // after the restart of the test before
+        QVERIFY(restart && says("In use since")); // after the previous test's restart
         QVERIFY(m_student->waitFor([&] { return restart->isEnabled(); }));
         restart->setFocus(Qt::TabFocusReason);
         m_lab->window().controller().perform({.fault = "pause", .node = "alertmanager-2", .other = {}});
@@ -348,6 +347,7 @@ private:
 
     void click(const char* button) { m_student->click(m_student->find(QString::fromLatin1(button))); }
 
+    /// Waits until the page's status contains `text`. Returns false on timeout.
     bool says(const char* text)
     {
         const bool isSaid = m_student->waitFor([&] { return page().state().contains(QString::fromLatin1(text)); });
@@ -356,7 +356,7 @@ private:
         return isSaid;
     }
 
-    /// The cursor to the first line with this text, by a click.
+    /// Clicks at the end of the first occurrence of `text` in the editor.
     void goTo(const char* text)
     {
         auto cursor = page().editor()->document()->find(QString::fromLatin1(text));
@@ -386,7 +386,7 @@ private:
         return flags;
     }
 
-    std::unique_ptr<LabWindow> m_lab; ///< one for all: a lab takes seconds to start
+    std::unique_ptr<LabWindow> m_lab; ///< shared by all tests, because a lab takes seconds to start
     std::unique_ptr<Student> m_student;
 };
 

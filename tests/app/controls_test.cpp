@@ -1,5 +1,5 @@
-// Small things that every control of the window does: Enter, numbers by mouse, questions before something is lost, rows
-// that can be copied.
+// Tests behaviour common to the window's controls: Enter, number input by mouse, confirmation before data loss, and
+// copying rows.
 
 #include "app/lab_window.h"
 #include "gui/kit/widgets/choice_button.h"
@@ -51,7 +51,6 @@ private Q_SLOTS:
         QVERIFY(lab.page().history()->isFolded());
     }
 
-    /// An answer is given by a press alone: the arrows only go to the next one.
     void choices()
     {
         QWidget window;
@@ -74,7 +73,7 @@ private Q_SLOTS:
         }
     }
 
-    /// − 2 +: by mouse, by arrows, by + and −, by a digit.
+    /// Covers its buttons, the arrow keys, + and −, and digits.
     void steppers()
     {
         QWidget window;
@@ -99,7 +98,7 @@ private Q_SLOTS:
         QVERIFY(!more->isEnabled());
     }
 
-    /// A finding says its weight in a word, unfolds by click and key, and offers its repair only where there is one.
+    /// The card names its severity, expands by click or key, and has a repair button only if a repair exists.
     void findings()
     {
         deploy::lint::Finding finding{.rule = "alertmanager-not-told",
@@ -166,7 +165,7 @@ private Q_SLOTS:
         test::saveScreenshot(field, QStringLiteral("number-field"));
     }
 
-    /// A number under the pointer stays while its page scrolls, also where it has the focus.
+    /// Scrolling the page must not change an input under the pointer, even if it has the focus.
     void theWheelIsThePages()
     {
         QWidget window;
@@ -190,7 +189,7 @@ private Q_SLOTS:
         for (QWidget* input : std::initializer_list<QWidget*>{number, stepper, choice}) {
             QCOMPARE(input->focusPolicy(), Qt::StrongFocus);
             QVERIFY(!isTaken(input));
-            input->setFocus(Qt::MouseFocusReason); // somebody has typed, and reads on
+            input->setFocus(Qt::MouseFocusReason); // as if the user had typed and then scrolled on
             QVERIFY(!isTaken(input));
         }
         QCOMPARE(number->value(), 3.0);
@@ -209,7 +208,7 @@ private Q_SLOTS:
         presets->hidePopup();
     }
 
-    /// Not with the chosen entry over the button: at the top of a screen the first ones would be out of sight.
+    /// If the selected entry were placed over the button, the first entries would be cut off at the top of the screen.
     void popUpListsOpenBelowTheirButton()
     {
         ComboBox choice;
@@ -263,7 +262,7 @@ private Q_SLOTS:
         QVERIFY2(lines.front().startsWith(QStringLiteral("00:")), qPrintable(lines.front()));
     }
 
-    /// Points are not thrown away by one press of a key.
+    /// A single key press must not discard points.
     void startingOverAsks()
     {
         LabWindow lab;
@@ -279,7 +278,7 @@ private Q_SLOTS:
         auto* question = student.find<QMessageBox>(QStringLiteral("question"));
         QVERIFY(question);
         test::saveScreenshot(*question, QStringLiteral("start-over-question"));
-        QTest::keyClick(question, Qt::Key_Return); // the keyboard begins at "Not now"
+        QTest::keyClick(question, Qt::Key_Return); // "Not now" has the initial focus
         QVERIFY(student.waitFor([&] { return student.find<QMessageBox>(QStringLiteral("question")) == nullptr; }));
         student.rest();
         QVERIFY(opened.isEmpty() && student.snapshot() && student.snapshot()->guide.score > 0);

@@ -1,6 +1,5 @@
-// Three exercises of the course in the real window, each with the mouse alone and with the keyboard alone: one in which
-// the line between two members is cut, one in which a configuration is edited, and one with nodes that are stopped,
-// killed and put to sleep.
+// Plays the first steps of three exercises in the real window, each once by mouse and once by keyboard: cutting a link
+// between members, editing a configuration, and stopping nodes.
 
 #include "app/lab_window.h"
 #include "gui/inspector/configuration/configuration_page.h"
@@ -33,13 +32,13 @@ private Q_SLOTS:
     }
 
     void aCutLink_data() { hands(); }
-    /// The first step by hand: the line torn, and the app broken before anybody notices.
+    /// Cuts the link, then stops the app before the members detect the cut.
     void aCutLink()
     {
         open("split-brain", "predict");
         answerNumbers();
         QVERIFY2(m_student->reaches(QStringLiteral("cut")), m_student->story());
-        m_window->window().controller().setPaused(true); // as the exercise does where it may pause
+        m_window->window().controller().setPaused(true); // as the exercise itself does when automatic pauses are on
         if (isMouse()) {
             chooseOnLine("alertmanager-1", "alertmanager-2", "Cut");
         } else {
@@ -69,9 +68,9 @@ private Q_SLOTS:
             auto place = editor->document()->find(QStringLiteral("[alertname]"));
             place.setPosition(place.selectionEnd() - 1);
             auto* view = editor->viewport();
-            editor->setTextCursor(place); // brings the line into sight
+            editor->setTextCursor(place); // scrolls the line into view
             const auto at = editor->cursorRect().center();
-            editor->moveCursor(QTextCursor::StartOfLine); // away from the place, and nothing scrolls
+            editor->moveCursor(QTextCursor::StartOfLine); // moves the cursor away without scrolling
             QTest::mouseClick(view, Qt::LeftButton, {}, at);
         } else {
             QVERIFY(m_student->tabToName(QStringLiteral("configurationText")));
@@ -82,7 +81,7 @@ private Q_SLOTS:
             m_student->key(Qt::Key_Left);
         }
         m_student->type(QStringLiteral(", job"));
-        m_student->key(Qt::Key_Escape); // what is offered
+        m_student->key(Qt::Key_Escape); // closes the completion popup
         if (isMouse())
             m_student->click(m_student->find(QStringLiteral("configurationReload")));
         else
@@ -99,7 +98,7 @@ private Q_SLOTS:
         answerNumbers();
         QVERIFY2(m_student->reaches(QStringLiteral("break-1")), m_student->story());
         auto& controller = m_window->window().controller();
-        controller.setLabPauses(true); // the exercise waits for the student before the first one notifies
+        controller.setLabPauses(true); // the exercise pauses before the first member notifies
         act("app-1", "Stop");
         QVERIFY2(m_student->hurryUntil([&] { return controller.isPaused() && m_student->step() == u"stop"; }),
             m_student->story());
@@ -142,10 +141,10 @@ private:
         QVERIFY2(m_student->hurriesTo(QString::fromLatin1(firstStep)), m_student->story());
     }
 
-    /// Every answer is welcome in a prediction.
+    /// Submits each number field of the first step unchanged. A prediction accepts any answer.
     void answerNumbers()
     {
-        const auto snapshot = m_student->snapshot(); // the next one would take its checks away
+        const auto snapshot = m_student->snapshot(); // keeps the checks alive when the next snapshot arrives
         for (const auto& check : snapshot->guide.steps.front().checks) {
             for (const auto& question : check.questions) {
                 const auto name = QStringLiteral("number:") + QString::fromStdString(question.id);
@@ -191,7 +190,7 @@ private:
     {
         auto* tabs = m_window->page().inspector()->tabs();
         if (isMouse()) {
-            if (!tabs->button(QString::fromLatin1(name))->isVisible()) // a wider pane shows all
+            if (!tabs->button(QString::fromLatin1(name))->isVisible()) // a wider pane shows all tabs
                 m_student->click(m_student->find(QStringLiteral("inspectorWide")));
             return m_student->click(tabs->button(QString::fromLatin1(name)));
         }
@@ -202,7 +201,7 @@ private:
         QCOMPARE(tabs->current(), QString::fromLatin1(name));
     }
 
-    /// A verb on a node: by its menu.
+    /// Chooses an action, such as "Stop", from the node's context menu.
     void act(const char* node, const char* verb)
     {
         if (isMouse())
@@ -211,7 +210,7 @@ private:
         chooseByKeys({QString::fromLatin1(verb)});
     }
 
-    /// Opens the menu of the chosen node, and goes down to each of these in turn.
+    /// Opens the selected node's context menu and activates each of `texts` in turn, using the keyboard.
     void chooseByKeys(const QStringList& texts)
     {
         m_student->key(Qt::Key_M);

@@ -1,4 +1,4 @@
-// A course day: its plan, the wall, a seat that comes back, and what everybody takes home.
+// Tests a course day: the day plan, the projected wall display, rejoining a class, results and certificates.
 
 #include "app/clipped.h"
 #include "app/lab_window.h"
@@ -53,7 +53,8 @@ QString timesOf(const DayPlan& plan, const QDateTime& now)
     return all.join(QStringLiteral(", "));
 }
 
-/// As many students as wanted, with names as long as real ones; the first ones have done all three exercises.
+/// Adds `count` students with realistically long names. Two in three have finished all three exercises, the rest only
+/// the first.
 void fill(classroom::Roster& roster, Time now, int count)
 {
     const std::array names{
@@ -73,7 +74,7 @@ void fill(classroom::Roster& roster, Time now, int count)
             progress.points = isDone ? 95 - i % 20 : 40;
             (void)roster.report({.ticket = ticket, .progress = progress}, now - 30min + lab * 12min);
             if (lab + 1 == labs.size())
-                (void)roster.report({.ticket = ticket, .progress = progress}, now); // still here
+                (void)roster.report({.ticket = ticket, .progress = progress}, now); // still connected
         }
     }
     (void)roster.look(now);
@@ -93,6 +94,7 @@ class CourseDayTest : public QObject {
         QVERIFY(desk.open({IpAddress::v4(127, 0, 0, 1), 0}, task, folderOf(lab)));
     }
 
+    /// Saves screenshots in two sizes and both themes, and verifies that nothing is clipped at the smaller size.
     static void look(QWidget& window, const QString& name)
     {
         for (const auto& [size, place] : {std::pair(QSize(1440, 900), "large"), std::pair(QSize(1024, 640), "small")}) {
@@ -125,12 +127,12 @@ private Q_SLOTS:
         QCOMPARE(plan.end(at(18, 0)), at(10, 30));
         plan.beginNext(at(9, 40));
         QCOMPARE(timesOf(plan, at(9, 45)), QStringLiteral("09:40 a, 10:00 -, 10:10 b"));
-        QCOMPARE(timesOf(plan, at(10, 5)), QStringLiteral("09:40 a, 10:05 -, 10:15 b")); // it takes longer
-        QCOMPARE(plan.move(0, 2), 0); // it has begun
+        QCOMPARE(timesOf(plan, at(10, 5)), QStringLiteral("09:40 a, 10:05 -, 10:15 b")); // "a" overruns
+        QCOMPARE(plan.move(0, 2), 0); // a started item cannot move
         QCOMPARE(plan.move(2, 0), 1);
         plan.remove(0);
         QCOMPARE(timesOf(plan, at(9, 45)), QStringLiteral("09:40 a, 10:00 b, 10:30 -"));
-        plan.begin(QStringLiteral("c"), 5, at(10, 0)); // off the plan
+        plan.begin(QStringLiteral("c"), 5, at(10, 0)); // not in the plan
         plan.begin(QStringLiteral("c"), 5, at(10, 1)); // the same class, opened again
         QCOMPARE(timesOf(plan, at(10, 0)), QStringLiteral("09:40 a, 10:00 c, 10:05 b, 10:35 -"));
 
@@ -164,7 +166,7 @@ private Q_SLOTS:
         QCOMPARE(timeTyped(text), time);
     }
 
-    /// By mouse: exercises are chosen, moved and kept; the class's page begins them one by one.
+    /// Selects, reorders and saves exercises by mouse, then starts them one by one from the class page.
     void aDayIsPlannedAndTaught()
     {
         LabWindow lab;
@@ -217,7 +219,7 @@ private Q_SLOTS:
         QCOMPARE(desk->roster().task().lab, std::string(course_day::labs[2]));
         QVERIFY(!teacher.find(QStringLiteral("planNext")));
 
-        // No font has this name. Its student has done nothing, and still stands in the report.
+        // No font can render this name. The student has done nothing, but still appears in the report.
         QVERIFY(desk->roster().join({.name = "\U00050000", .ticket = {}}, desk->now()));
         teaching.day().savePapers();
         auto* warning = teacher.find<QMessageBox>(QStringLiteral("question"));
@@ -225,7 +227,7 @@ private Q_SLOTS:
         teacher.click(teacher.find(QStringLiteral("no"), warning));
     }
 
-    /// The wall tells how to join and what to do, and of nobody.
+    /// The wall display shows only how to join and what to work on.
     void theWallHasNoNames()
     {
         for (const int count : {3, 30}) {
@@ -262,7 +264,7 @@ private Q_SLOTS:
         }
     }
 
-    /// The program ends without a word, and the next one needs a click to be back: seat, step and points.
+    /// After the program exits without leaving the class, one click restores the seat, step and points.
     void aSeatComesBack()
     {
         ClassDesk desk;
@@ -310,7 +312,7 @@ private Q_SLOTS:
         QVERIFY(!KeptSeat::load().isFresh(QDateTime::currentDateTime()));
     }
 
-    /// What the lab has answered is not the student's.
+    /// Answers that the lab fills in are not reported as the student's.
     void aSentStepIsNobodysWork()
     {
         ClassDesk desk;
@@ -331,7 +333,7 @@ private Q_SLOTS:
         lab.window().teaching().seat()->leave();
     }
 
-    /// A teacher's program that has crashed leaves a copy; one that was closed does not.
+    /// The backup survives a crash of the teacher's program, but is deleted when the class is closed.
     void aClassIsKeptUntilItIsClosed()
     {
         const auto now = fromUnixMilliseconds(QDateTime::currentMSecsSinceEpoch());
@@ -371,7 +373,7 @@ private Q_SLOTS:
         QVERIFY(old.open(QIODevice::ReadOnly) && old.readLine().startsWith("seat,name,exercise,"));
     }
 
-    /// One page each, and its words can be copied.
+    /// A half-day certificate fits on one page, and the PDF text can be extracted.
     void everybodyGetsACertificate()
     {
         ClassDesk desk;
@@ -398,7 +400,7 @@ private Q_SLOTS:
         const auto pdf = certificatePdf(whole);
         file.write(pdf);
         file.close();
-        QVERIFY(pdf.count("/Type /Page\n") <= 3); // the exercises, and behind them the skills
+        QVERIFY(pdf.count("/Type /Page\n") <= 3); // the exercises, followed by the skills
         auto halfDay = whole;
         halfDay.exercises.resize(16);
         QCOMPARE(certificatePdf(halfDay).count("/Type /Page\n"), 1);
@@ -439,7 +441,7 @@ private Q_SLOTS:
         QCOMPARE(certificate.to, QDate::currentDate());
         dialog->reject();
 
-        // In a class only what was done there: others may have worked here before.
+        // In a class, only work done since joining counts, because others may have used this machine before.
         KeptSeat{.place = QStringLiteral("x"),
             .name = QStringLiteral("Ben"),
             .since = QDateTime::currentDateTime().addSecs(5)}

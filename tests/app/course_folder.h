@@ -1,7 +1,6 @@
 #pragma once
 
-// A folder with the program's own course.yaml and its first 24 exercises; addTheRest() makes the course whole. All are
-// the same small lab; what a test needs is their number.
+// Helpers for tests that need a course with many exercises, or saved progress.
 
 #include "app/lab_window.h"
 #include "host/world.h"
@@ -15,11 +14,14 @@
 
 namespace halab::test {
 
+/// A temporary labs folder with the real course.yaml and up to 24 placeholder exercises. All are copies of one small
+/// lab with different metadata. addRemainingLabs() completes the course.
 class CourseFolder {
 public:
     struct Exercise {
         const char *id, *title, *level;
         int minutes;
+        /// The learning outcome listed for the exercise.
         const char* outcome;
     };
 
@@ -66,7 +68,8 @@ public:
             add(all()[i]);
     }
 
-    /// Every other lab that course.yaml names: ten minutes each, with its name as its title.
+    /// Adds a placeholder for every missing lab that course.yaml names. Each lasts ten minutes and has its ID as its
+    /// title.
     void addTheRest() const
     {
         const auto machine = makeMachineHost();
@@ -76,6 +79,7 @@ public:
 
     QString path() const { return m_folder.filePath(QStringLiteral("labs")); }
 
+    /// Writes `text` to the file `name`, relative to path().
     void write(const QString& name, const QByteArray& text) const
     {
         const auto file = path() + u'/' + name;
@@ -114,12 +118,13 @@ private:
     QTemporaryDir m_folder;
 };
 
-/// As if the student had played these before.
+/// Stores progress as if the student had finished `lab` earlier.
 inline void hasDone(const QString& lab, int points)
 {
     app::LabProgress{.score = points, .finished = true, .step = {}}.save(lab);
 }
 
+/// Stores progress as if the student had left `lab` at `step`.
 inline void hasBegun(const QString& lab, int points, const QString& step)
 {
     app::LabProgress{.score = points, .finished = false, .step = step}.save(lab);

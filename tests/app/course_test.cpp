@@ -1,5 +1,4 @@
-// The start page as a course: what it proposes, how one goes through it by mouse and by keyboard, what the search
-// finds, and how it looks with all of its exercises.
+// Tests the course on the start page: the suggested next exercise, mouse and keyboard navigation, search and layout.
 
 #include "app/course_folder.h"
 #include "app/sample_snapshot.h"
@@ -33,7 +32,7 @@ ExerciseRow* rowOf(const Student& student, const char* id)
     return student.find<ExerciseRow>(QStringLiteral("lab:") + QString::fromLatin1(id));
 }
 
-/// The ids of the exercises that are shown, in order.
+/// Returns the IDs of the listed exercises in order, separated by spaces.
 QString shown(LabWindow& lab)
 {
     QStringList ids;
@@ -99,7 +98,8 @@ private Q_SLOTS:
         QVERIFY(lab.window().isInLab());
     }
 
-    /// What was left in the middle comes first, for a day; it says that it begins anew, and the best score stays.
+    /// An unfinished exercise is suggested for one day. Without a saved run the button says "Start over", and the best
+    /// score is retained.
     void whatWasLeft()
     {
         hasDone(QStringLiteral("silence-sync"), 100);
@@ -118,7 +118,7 @@ private Q_SLOTS:
         QCOMPARE(LabProgress::lastOpen(now.addDays(2)), QString());
     }
 
-    /// `x` is a run that was given up, `f` one that was finished.
+    /// `x` is an abandoned run and `f` a finished one, each followed by its score.
     void pointsOfSeveralRuns_data()
     {
         QTest::addColumn<QString>("runs");
@@ -143,7 +143,7 @@ private Q_SLOTS:
         QTEST(kept.isPassed(), "isPassed");
     }
 
-    /// As the first release stored it: without the time.
+    /// The first release stored no timestamp.
     void progressOfTheFirstRelease()
     {
         QSettings settings;
@@ -173,7 +173,8 @@ private Q_SLOTS:
         lab.pictures(QStringLiteral("course-done"));
     }
 
-    /// Exercises 1 to 24 were the whole course once. People quote their numbers, and have finished all of them.
+    /// Users refer to exercises 1 to 24 by number and may have finished them all, so additions must not change their
+    /// numbers or completion.
     void theFirstSixChaptersKeepTheirMeaning()
     {
         const CourseFolder course;
@@ -219,10 +220,10 @@ private Q_SLOTS:
             LabWindow lab({1440, 900}, course.path());
             Student student(lab.window());
             student.click(student.find(QStringLiteral("tab:advanced")));
-            student.click(student.find(QStringLiteral("tab:way-hour"))); // in place of the level
+            student.click(student.find(QStringLiteral("tab:way-hour"))); // replaces the level filter
             QCOMPARE(shown(lab), hour);
         }
-        LabWindow lab({1440, 900}, course.path()); // the choice is kept
+        LabWindow lab({1440, 900}, course.path()); // the selection persists
         Student student(lab.window());
         QCOMPARE(shown(lab), hour);
         const auto about = student.find<WrapLabel>(QStringLiteral("wayAbout"))->text();
@@ -240,11 +241,11 @@ private Q_SLOTS:
         QCOMPARE(student.find(QStringLiteral("continue"))->accessibleDescription(),
             QStringLiteral(
                 "You have finished the exercises that you chose. Next in the course: Stopped, crashed, asleep"));
-        student.click(student.find(QStringLiteral("tab:advanced"))); // in place of the way
+        student.click(student.find(QStringLiteral("tab:advanced"))); // replaces the track filter
         QVERIFY(lab.window().homePage()->way().isEmpty());
     }
 
-    /// What has begun stays, and is not planned twice.
+    /// An item that has already started stays in the plan and is not added twice.
     void aWayIsAPlanToStartFrom()
     {
         DayPlan plan;
@@ -271,7 +272,7 @@ private Q_SLOTS:
         test::saveScreenshot(dialog, QStringLiteral("course-plan-from-a-way"));
     }
 
-    /// Pictures of the program's own course.
+    /// Also saves screenshots of the real course.
     void theRealCourse()
     {
         hasDone(QStringLiteral("silence-sync"), 100);
@@ -289,7 +290,7 @@ private Q_SLOTS:
     void whatNextIs_data()
     {
         QTest::addColumn<QString>(
-            "marks"); // a letter an exercise: d done, b begun, B left last, - untouched, c a challenge
+            "marks"); // One character per exercise: d done, b begun, B begun and last open, - untouched, c challenge.
         QTest::addColumn<QString>("level");
         QTest::addColumn<int>("why");
         QTest::addColumn<int>("place");
@@ -348,7 +349,7 @@ private Q_SLOTS:
         QCOMPARE(lab.window().windowTitle(), QStringLiteral("Two halves, two messages — HA Lab"));
         QCOMPARE(lab.window().controller().options().timing, std::string("workshop"));
         lab.window().openLab(QStringLiteral("build-a-pair"), {});
-        QCOMPARE(lab.window().labs().next()->id, QStringLiteral("silence-sync")); // from the beginning again
+        QCOMPARE(lab.window().labs().next()->id, QStringLiteral("silence-sync")); // wraps around
         for (const auto& exercise : CourseFolder::all())
             hasDone(QString::fromLatin1(exercise.id), 90);
         QVERIFY(!lab.window().labs().next());
@@ -356,7 +357,7 @@ private Q_SLOTS:
         QVERIFY(!lab.window().isInLab());
     }
 
-    /// A click on an exercise that was left goes on there, as the button of the card does.
+    /// The row behaves like the Continue button.
     void aRowGoesOnWhereItWasLeft()
     {
         LabProgress{.score = 10, .finished = false, .step = QStringLiteral("Stop one")}.save(
@@ -372,7 +373,7 @@ private Q_SLOTS:
         QCOMPARE(resumed(), std::size_t{1});
         QCOMPARE(lab.window().controller().options().timing, std::string("workshop"));
         lab.window().goHome();
-        student.click(rowOf(student, "ghost")); // which has no such run
+        student.click(rowOf(student, "ghost")); // has no saved run
         QCOMPARE(resumed(), std::size_t{0});
         QCOMPARE(lab.window().controller().options().timing, std::string("classroom"));
     }
@@ -384,7 +385,7 @@ private Q_SLOTS:
         auto further = test::sampleGuide(), behind = further, begun = further;
         further.steps[1].state = lab::StepState::Passed;
         begun.steps[0].state = lab::StepState::Current;
-        QVERIFY(SavedRuns::save(id, begun, "classroom")); // there is no other
+        QVERIFY(SavedRuns::save(id, begun, "classroom")); // no run is saved yet
         QVERIFY(!SavedRuns::load(id));
         QVERIFY(SavedRuns::save(id, further, "classroom"));
         for (const auto& guide : {begun, behind}) {
@@ -397,7 +398,7 @@ private Q_SLOTS:
         QCOMPARE(kept(), std::size_t{1});
     }
 
-    /// However a lab is opened: the timing that was chosen on the start page, unless one is named.
+    /// An explicitly requested timing takes precedence.
     void oneTimingForAll()
     {
         LabWindow lab({1440, 900}, m_course->path());
@@ -438,7 +439,7 @@ private Q_SLOTS:
         goes(Qt::Key_Down, "watchdog");
         goes(Qt::Key_Down, "split-brain"); // into the next chapter
         goes(Qt::Key_Up, "watchdog");
-        goes(Qt::Key_Right, "ghost"); // which has three exercises only
+        goes(Qt::Key_Right, "ghost"); // that chapter has only three exercises
         goes(Qt::Key_Left, "ill-pager");
         goes(Qt::Key_End, "build-a-pair");
         goes(Qt::Key_Down, "build-a-pair");
@@ -449,7 +450,7 @@ private Q_SLOTS:
         goes(Qt::Key_Home, "silence-sync");
         student.key(Qt::Key_Tab);
         student.key(Qt::Key_Backtab, Qt::ShiftModifier);
-        QCOMPARE(focusName(), QStringLiteral("lab:silence-sync")); // Tab comes back to where one was
+        QCOMPARE(focusName(), QStringLiteral("lab:silence-sync")); // Tab returns to the last focused row
         student.key(Qt::Key_Return);
         QVERIFY(lab.window().isInLab());
     }
@@ -470,14 +471,14 @@ private Q_SLOTS:
         student.key(Qt::Key_Down);
         QCOMPARE(focusName(), QStringLiteral("lab:ghost"));
         student.key(Qt::Key_F, Qt::ControlModifier);
-        student.type(QStringLiteral("kafka")); // over what stood there
+        student.type(QStringLiteral("kafka")); // replaces the previous query
         QCOMPARE(shown(lab), QString());
         QCOMPARE(
             student.find<QLabel>(QStringLiteral("nothing"))->text(), QStringLiteral("No exercise found for “kafka”."));
         lab.pictures(QStringLiteral("course-nothing"));
         student.key(Qt::Key_Escape);
         QCOMPARE(shown(lab).split(u' ').size(), 24);
-        student.type(QStringLiteral("storage.path")); // no text has it, each configuration does
+        student.type(QStringLiteral("storage.path")); // occurs in every configuration, but in no text
         QCOMPARE(shown(lab).split(u' ').size(), 24);
         lab.picture(QStringLiteral("course-search-configuration"));
         student.type(QStringLiteral(" kafka"));
@@ -498,14 +499,14 @@ private Q_SLOTS:
             student.click(student.find(QStringLiteral("continue")));
             QCOMPARE(lab.window().windowTitle(), QStringLiteral("The alert that came back — HA Lab"));
         }
-        LabWindow again({1440, 900}, m_course->path()); // an expert stays one
+        LabWindow again({1440, 900}, m_course->path()); // the level persists
         QCOMPARE(again.window().homePage()->level(), QStringLiteral("advanced"));
         Student student(again.window());
         student.click(student.find(QStringLiteral("tab:all")));
         QCOMPARE(shown(again).split(u' ').size(), 24);
     }
 
-    /// Two labs of the course, one of nobody's: calm with few exercises, too.
+    /// Uses two course labs and one that course.yaml does not name.
     void aFewLabs()
     {
         const CourseFolder few(2);
@@ -532,11 +533,11 @@ private Q_SLOTS:
         const auto* mistake = student.find<QLabel>(QStringLiteral("courseMistake"));
         QVERIFY(mistake != nullptr);
         QVERIFY2(mistake->text().contains(QStringLiteral("course.yaml:3:")), qPrintable(mistake->text()));
-        QCOMPARE(shown(lab).split(u' ').size(), 4); // none is lost
+        QCOMPARE(shown(lab).split(u' ').size(), 4); // all labs are still listed
         lab.pictures(QStringLiteral("course-mistake"));
     }
 
-    /// What is left of a window of 1440×900 and 1024×640 where letters are twice as large.
+    /// The sizes correspond to windows of 1440×900 and 1024×640 at 200% text size.
     void narrowPages()
     {
         hasDone(QStringLiteral("silence-sync"), 100);
@@ -565,7 +566,7 @@ private Q_SLOTS:
         QVERIFY(!page.findChild<QPushButton*>(QStringLiteral("continue"))->isVisible());
     }
 
-    /// A chapter is a list with its name, an exercise an item that can be pressed.
+    /// A chapter is a named list, and an exercise is a list item with a press action.
     void readAloud()
     {
         LabWindow lab({1440, 900}, m_course->path());

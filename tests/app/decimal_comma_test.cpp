@@ -1,4 +1,4 @@
-// Where people write 3,14, configurations, expressions and messages still say 3.14.
+// Tests that configurations, expressions and messages use a decimal point even in a locale with a decimal comma.
 
 #include "app/waiting.h"
 #include "support/registry.h"

@@ -1,4 +1,4 @@
-// The formats and exit codes of `halab drill`, of a report that is written here.
+// Tests the output formats and exit codes of `halab drill`, using a synthetic report.
 
 #include "check/formats.h"
 #include "cli/drill_output.h"
@@ -16,7 +16,8 @@ class DrillOutputTest : public QObject {
 
     using Outcome = lab::drill::Report::Outcome;
 
-    /// Two findings with one cause, and one that cannot be avoided. `name` stands wherever a user's text can.
+    /// Returns output with two findings that share a cause, and one unavoidable finding. `name` is used wherever
+    /// user-supplied text can appear.
     static app::DrillOutput sample(const std::string& name)
     {
         using namespace lab::drill;
@@ -98,7 +99,7 @@ private Q_SLOTS:
     {
         auto output = sample("a");
         output.accepted[0] = "We know.";
-        QCOMPARE(output.exitCode(), 1); // the other finding of that cause is open
+        QCOMPARE(output.exitCode(), 1); // the other finding with that cause is not accepted yet
         output.accepted[1] = "We know.";
         QCOMPARE(output.exitCode(), 0);
         QVERIFY(!printed(output, "junit").contains("<error"));
@@ -106,7 +107,7 @@ private Q_SLOTS:
         QCOMPARE(output.exitCode(), 2);
     }
 
-    /// No pipeline may show it as passed.
+    /// No CI system may show such a drill as passed.
     void nothingWasJudged()
     {
         app::DrillOutput output;

@@ -1,4 +1,4 @@
-// Drill… in the window: from the button to a finding, its recording, its fix, and back.
+// Tests the drill page: starting a drill, replaying a finding, and applying and undoing its fix.
 
 #include "app/clipped.h"
 #include "app/lab_window.h"
@@ -39,7 +39,7 @@ class DrillPageTest : public QObject {
             [](const auto& one) { return one.promise == lab::drill::Promise::Notified && !one.isUnavoidable(); });
     }
 
-    /// In the file that the first Prometheus of the window's cluster has.
+    /// Returns true if the current configuration of prometheus-1 also lists alertmanager-2.
     bool sendsToBoth()
     {
         std::optional<bool> does;
@@ -119,11 +119,11 @@ private Q_SLOTS:
         looksRight(QStringLiteral("fixed"));
         m_student->click(find("drillUndo"));
         QVERIFY(!sendsToBoth());
-        m_student->key(Qt::Key_Escape); // while it runs
+        m_student->key(Qt::Key_Escape); // while the drill is running
         QVERIFY(m_lab->window().isInLab() && !m_lab->window().controller().isPaused());
     }
 
-    /// As on the web page, which has one thread, and is opened on phones.
+    /// Mimics the web build, which has one thread and is also used on phones.
     void inStepsByKeyboardOnAPhone()
     {
         page().work().useOneThread();
@@ -157,7 +157,7 @@ private Q_SLOTS:
         page().findChild<TabStrip*>()->setCurrent(drill_part::limits);
         QVERIFY2(story().contains(QStringLiteral("ended early")), qPrintable(story()));
         looksRight(QStringLiteral("cancelled"));
-        m_student->click(find("drillStop")); // again, and the window is closed meanwhile
+        m_student->click(find("drillStop")); // restarts the drill, so that the window closes while it runs
         QVERIFY(!page().news().isOver);
     }
 };

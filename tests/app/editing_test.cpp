@@ -1,4 +1,4 @@
-// The editor of files works with lines, pasted text and PromQL as people know it from other editors.
+// Tests FileEditor: line commands, pasting, PromQL completion, search and folding.
 
 #include "app/screenshots.h"
 #include "gui/inspector/configuration/file_editor.h"
@@ -17,7 +17,7 @@ using namespace halab::app;
 class EditingTest : public QObject {
     Q_OBJECT
 
-    /// `^` is the cursor; of two the first is where the selection begins.
+    /// Sets the editor's text. `^` marks the cursor; two of them mark the start and end of a selection.
     static void write(FileEditor& editor, QString text)
     {
         const auto anchor = int(text.indexOf(u'^'));
@@ -30,6 +30,7 @@ class EditingTest : public QObject {
         editor.setTextCursor(cursor);
     }
 
+    /// Returns the editor's text with `^` at the cursor, or at both ends of the selection.
     static QString written(const FileEditor& editor)
     {
         const auto cursor = editor.textCursor();
@@ -76,7 +77,7 @@ private Q_SLOTS:
         QTest::keyClick(&editor, Qt::Key(key), Qt::KeyboardModifiers(with));
         QTEST(written(editor), "after");
         if (written(editor) != before) {
-            editor.undo(); // one step
+            editor.undo(); // the command is a single undo step
             QCOMPARE(editor.text(), before.remove(u'^'));
         }
     }
@@ -162,7 +163,7 @@ private Q_SLOTS:
         QTest::keyClick(field, Qt::Key_Return);
         QCOMPARE(editor.textCursor().blockNumber(), 2);
         QCOMPARE(count->text(), QStringLiteral("2 of 2"));
-        QTest::keyClick(field, Qt::Key_Return); // round the end
+        QTest::keyClick(field, Qt::Key_Return); // wraps around
         QCOMPARE(editor.textCursor().blockNumber(), 0);
         QTest::keyClick(field, Qt::Key_Return, Qt::ShiftModifier);
         QCOMPARE(editor.textCursor().blockNumber(), 2);
@@ -228,7 +229,7 @@ private Q_SLOTS:
         QTest::mouseClick(gutter, Qt::LeftButton, {}, mark);
         QVERIFY(!isOpen());
         test::saveScreenshot(editor, QStringLiteral("folded"));
-        QTest::keyClick(&editor, Qt::Key_Down); // past it, and back
+        QTest::keyClick(&editor, Qt::Key_Down); // skips the fold, then moves back
         QCOMPARE(line(), 3);
         QTest::keyClick(&editor, Qt::Key_Up);
         QCOMPARE(line(), 0);
@@ -250,13 +251,13 @@ private Q_SLOTS:
         editor.goToLine(0);
         fold();
         QTest::keyClick(&editor, Qt::Key_End);
-        QTest::keyClick(&editor, Qt::Key_Return); // a line within it
+        QTest::keyClick(&editor, Qt::Key_Return); // inserts a line inside the fold
         QVERIFY(isOpen());
         editor.undo();
         QCOMPARE(editor.text(), text);
     }
 
-    /// A second click comes before the linter has looked again.
+    /// A second click can arrive before the linter has run again.
     void aRepairIsDoneOnce()
     {
         FileEditor editor;

@@ -1,5 +1,5 @@
-// A student follows a step that changes files and flags: the lines to type are a block, the editor has room and opens
-// at the right place, and the forms propose what the step needs.
+// Tests a step that asks the student to change files and flags: the lines to type form a code block, the editor has
+// enough space and opens at the relevant line, and forms are prefilled for the step.
 
 #include "app/clipped.h"
 #include "app/lab_window.h"
@@ -200,7 +200,7 @@ private Q_SLOTS:
         m_lab->page().setDetails(true);
         hasRoom(QStringLiteral("details"), 18);
         QVERIFY(m_lab->page().history()->isVisible());
-        editor().replaceText(wrong + u'\n'); // the node has got the same before
+        editor().replaceText(wrong + u'\n'); // must differ from the text that the node already has
         QVERIFY(says("A reload would fail"));
         hasRoom(QStringLiteral("details-error"), 18);
         m_student->click(find("configurationReload"));
@@ -211,7 +211,7 @@ private Q_SLOTS:
         QVERIFY(says("In use"));
     }
 
-    /// The linter says what the step asks it. How to mend that comes with the step's last hint.
+    /// The linter reports the problem that the step checks for, but does not give away the solution.
     void theRepairIsAHint()
     {
         look(QStringLiteral("prometheus-1"));
@@ -231,7 +231,7 @@ private Q_SLOTS:
         for (const auto* row : page().flags()->rows())
             QVERIFY2(isInSight(row->valueField()), qPrintable(row->flag().name));
         QVERIFY(isInSight(find("configurationRestart")) && isInSight(find("configurationReload")));
-        for (int i = 0; i < 6; ++i) { // more than there is room for
+        for (int i = 0; i < 6; ++i) { // more rows than fit
             m_student->click(find("addFlag"));
             QVERIFY(isInSight(page().flags()->rows().last()->nameField()));
         }
@@ -243,7 +243,7 @@ private Q_SLOTS:
         m_student->click(find("configurationGiven"));
     }
 
-    /// The node has them then, and runs with the old ones until it is restarted. Wrong ones stay on the page.
+    /// The node runs with the old flags until it restarts. Invalid flags are not sent to it.
     void aReloadSavesTheFlags()
     {
         look(QStringLiteral("alertmanager-1"));
@@ -273,7 +273,7 @@ private Q_SLOTS:
         QVERIFY(hasFlag("--log.level=info") && says("In use since"));
     }
 
-    /// Into a new row and into the field of a value. What cannot be used keeps the node from a restart.
+    /// "--name=value" works in a new row and in a value field. An invalid row prevents the restart.
     void aFlagAsTheGuidePrintsIt()
     {
         look(QStringLiteral("alertmanager-1"));
@@ -350,7 +350,8 @@ private Q_SLOTS:
         dialog->reject();
     }
 
-    /// Without a silence in the exercise, an alert of its rules. What was said about silences goes with its lab.
+    /// If the exercise defines no silence, the form proposes an alert from its rules. Status messages from the previous
+    /// lab are cleared.
     void theNextLabHasItsOwnSilences()
     {
         auto* tools = m_lab->page().inspector()->findChild<SilenceTools*>();
@@ -374,7 +375,7 @@ private:
         return widget && widget->visibleRegion().boundingRect() == widget->rect();
     }
 
-    /// Lines of the file whose text can be seen. Notes between them do not count.
+    /// Returns the number of visible file lines, excluding inline notes, or 0 if the editor is partly hidden.
     static int linesInSight(const FileEditor& editor)
     {
         const auto sight = editor.viewport()->rect();
@@ -410,7 +411,7 @@ private:
         return m_student->waitFor([&] { return page().state().contains(QLatin1String(text)); });
     }
 
-    /// What stands below the lines of the file.
+    /// Returns the concatenated text of the editor's inline notes.
     QString noted() const
     {
         QString text;
@@ -419,6 +420,7 @@ private:
         return text;
     }
 
+    /// Returns true if the settings of alertmanager-1 contain `flag` exactly once.
     bool hasFlag(const std::string& flag)
     {
         std::optional<lab::NodeSettings> told;
@@ -428,7 +430,7 @@ private:
     }
 
     QTemporaryDir m_folder;
-    std::unique_ptr<LabWindow> m_lab; ///< one for all: a lab takes seconds to start
+    std::unique_ptr<LabWindow> m_lab; ///< shared by all tests, because a lab takes seconds to start
     std::unique_ptr<Student> m_student;
 };
 

@@ -1,4 +1,4 @@
-// The window under ?embed, at the sizes of a blog.
+// Tests the embedded mode (?embed) at sizes typical of an iframe in a blog.
 
 #include "app/clipped.h"
 #include "app/lab_window.h"
@@ -43,7 +43,7 @@ private Q_SLOTS:
         QFETCH(const QSize, size);
         const auto name = QStringLiteral("embed-") + QTest::currentDataTag();
         LabWindow lab(size);
-        lab.window().setFixedSize(size); // as a frame is
+        lab.window().setFixedSize(size); // like an iframe
         Student student(lab.window());
         QVERIFY(student.find<QLabel>("embedLack") && !lab.window().homePage()->isVisible());
         lab.picture(name + "-empty");
@@ -95,7 +95,7 @@ private Q_SLOTS:
         auto& pages = lab.window().pages();
         QVERIFY(test::waitFor([&] { return pages.isFront() || lab.page().snapshot(); }));
         lab.picture("embed-link-" + kind);
-        Student(lab.window()).key(Qt::Key_Escape); // leads nowhere
+        Student(lab.window()).key(Qt::Key_Escape); // must not leave the page
         const auto* panes = pages.currentWidget()->findChild<LabPanes*>();
         QVERIFY(panes && panes->isVisible() && panes->showsPicture());
         QTEST(panes->showsGuide(), "hasSteps");
@@ -103,7 +103,7 @@ private Q_SLOTS:
         QCOMPARE(test::clipped(lab.window()), QStringList());
     }
 
-    /// Between its ends Tab comes to every stop, in both directions.
+    /// Tab visits every stop before the end is reported, in both directions.
     void tabHasTwoEnds_data()
     {
         QTest::addColumn<bool>("embedded");

@@ -1,4 +1,4 @@
-// The event table shows the youngest events and stays within its bounds, by number and by memory.
+// Tests that EventModel retains the newest events within its count and memory limits.
 
 #include "app/sample_snapshot.h"
 #include "gui/views/events/event_model.h"
@@ -43,10 +43,11 @@ private Q_SLOTS:
         QCOMPARE_GE(model.rowCount(), rowsAtMost * 8 / 10);
         QCOMPARE(model.eventAt(model.rowCount() - 1)->id, id);
         QCOMPARE(model.eventAt(0)->id, id - EventId(model.rowCount()) + 1);
-        QCOMPARE(model.wholeSince(), model.eventAt(0)->at - std::chrono::seconds{1}); // of the last one that went
+        // the time of the last evicted event
+        QCOMPARE(model.wholeSince(), model.eventAt(0)->at - std::chrono::seconds{1});
     }
 
-    /// Hours of probes with a decision now and then: all decisions are still there.
+    /// After hours of gossip probes with occasional decisions, all decisions are still present.
     void probesGoBeforeTheStory()
     {
         EventModel model;

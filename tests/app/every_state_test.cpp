@@ -1,5 +1,5 @@
-// Every state of the window, in each language, as large as a small laptop and with large text: nothing is cut. Leaves a
-// picture of each, LANGUAGE-TEXT-STATE.
+// Tests that nothing is clipped in any state of the window, in each language, at the size of a small laptop with normal
+// and large text. Saves a screenshot of each state as LANGUAGE-TEXTSCALE-STATE.
 
 #include "app/clipped.h"
 #include "app/lab_window.h"
@@ -28,7 +28,7 @@ namespace every_state {
 
 constexpr QSize laptop(1280, 800);
 
-/// Goes from state to state and looks at each.
+/// A window that is taken through its states. Collects the layout problems of each.
 class Tour {
 public:
     explicit Tour(QString name)
@@ -38,6 +38,7 @@ public:
     {
     }
 
+    /// Saves a screenshot named after `state` and appends any layout problems to `problems`.
     void look(const QString& state) { look(state, lab.window()); }
     void look(const QString& state, QWidget& window)
     {
@@ -48,7 +49,7 @@ public:
             bad << state + QStringLiteral(": ") + one;
     }
 
-    /// What `command` opens is looked at, and closed.
+    /// Runs `command`, inspects the dialog that it opens, and closes the dialog.
     void lookAtDialog(const QString& state, const std::function<void()>& command)
     {
         command();
@@ -90,7 +91,7 @@ class EveryStateTest : public QObject {
 
     static void next(Tour& tour) { QVERIFY2(tour.student.getsStepSolved(), tour.student.story()); }
 
-    /// An exercise as a student has it, from its first look to what helps.
+    /// Visits an exercise in the default student view, from the first step to hints and questions.
     static void calm(Tour& tour)
     {
         auto& window = tour.lab.window();
@@ -111,7 +112,7 @@ class EveryStateTest : public QObject {
         tour.lookAtDialog(QStringLiteral("start-over"), [&] { tour.lab.page().askToStartAgain(); });
     }
 
-    /// Each page of each kind of node, and of the cluster.
+    /// Visits every inspector tab of each kind of node, and of the cluster.
     static void nodes(Tour& tour)
     {
         auto& page = tour.lab.page();
@@ -152,7 +153,7 @@ class EveryStateTest : public QObject {
         page.rewind()->playhead().goLive();
     }
 
-    /// The pages that stand in front of a lab.
+    /// Visits the pages that cover a running lab: explanation, export and presentation.
     static void beside(Tour& tour)
     {
         auto& window = tour.lab.window();

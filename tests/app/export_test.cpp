@@ -1,4 +1,4 @@
-// Export… in the window: questions, files with their reasons, and a folder that is written only where nothing is lost.
+// Tests the export page: its questions, the annotated file preview, and saving without overwriting other files.
 
 #include "app/lab_window.h"
 #include "gui/operate/export/export_page.h"
@@ -26,7 +26,7 @@ QByteArray contents(const QString& path)
     return file.open(QIODevice::ReadOnly) ? file.readAll() : QByteArray();
 }
 
-/// As a click on the row does.
+/// Selects the row with `id`, as a click would.
 void choose(PairList& list, const QString& id)
 {
     for (int row = 0; row < list.count() && list.current() != id; ++row)
@@ -44,7 +44,7 @@ private Q_SLOTS:
     void init() { QSettings().clear(); }
     void cleanup() { Theme::instance().setTextScale(1); }
 
-    /// By keyboard alone, from the lab to a folder and back; the lab waits meanwhile.
+    /// The lab is paused while the export page is open.
     void byKeyboard()
     {
         LabWindow lab;
@@ -71,7 +71,8 @@ private Q_SLOTS:
         QVERIFY(!lab.window().controller().isPaused());
     }
 
-    /// What is shown is what is written, byte for byte; an older export is asked about, other files are safe.
+    /// Files are written byte for byte. Replacing an earlier export needs confirmation, and unrelated files are left
+    /// alone.
     void itIsWritten()
     {
         const QTemporaryDir folder;
@@ -80,7 +81,7 @@ private Q_SLOTS:
         auto* page = open(lab, student);
         choose(*page->files(), QStringLiteral("conf/prometheus.yml"));
         const auto target = folder.filePath(QStringLiteral("pair"));
-        page->save(target); // waits for the trial
+        page->save(target); // deferred until the export has been verified
         QVERIFY(student.waitFor([&] { return page->isTried(); }));
         QVERIFY(student.find<QLabel>(QStringLiteral("exportChecked"))->text().contains(QStringLiteral("8 of 8")));
         QVERIFY(contents(target + QStringLiteral("/README.md")).contains("Holds after"));
@@ -91,7 +92,7 @@ private Q_SLOTS:
         QVERIFY(contents(target + QStringLiteral("/README.md")).startsWith("Written by HA Lab"));
 
         QVERIFY(QFile::remove(target + QStringLiteral("/compose.yaml")));
-        page->save(target); // asks
+        page->save(target); // asks for confirmation
         auto* question = student.waitFor([] { return QApplication::activeModalWidget() != nullptr; })
             ? QApplication::activeModalWidget()
             : nullptr;
@@ -110,7 +111,7 @@ private Q_SLOTS:
         QCOMPARE(QDir(taken).entryList(QDir::Files).size(), 1);
     }
 
-    /// A wrong answer is marked and says why; the files are shown as without it.
+    /// An invalid value is marked with the reason, and the file preview ignores it.
     void wrongAnswers()
     {
         LabWindow lab;
@@ -171,7 +172,7 @@ private:
         lab.open(QStringLiteral("lose-one-prometheus"));
         [&] { QVERIFY2(student.reaches(QStringLiteral("predict")), student.story()); }();
         student.key(Qt::Key_S, Qt::ControlModifier | Qt::ShiftModifier);
-        // The nodes tell first what their files are now.
+        // The page appears only after the nodes have reported their current files.
         student.waitFor(
             [&] { return lab.window().exporting().page() && lab.window().exporting().page()->isVisible(); });
         return lab.window().exporting().page();

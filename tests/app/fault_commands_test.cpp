@@ -1,4 +1,4 @@
-// Faults as people cause them: typed into `halab run`, from a script, and by the window's menus.
+// Tests the ways to inject faults: typed into `halab run`, from a script, and from the window's menus.
 
 #include "gui/kit/widgets/wrap_label.h"
 #include "gui/shell/fault_menu.h"
@@ -25,7 +25,7 @@ class FaultCommandsTest : public QObject {
         file.write(text);
     }
 
-    /// All that it prints, and "exit 0".
+    /// Runs `halab run` with `input` on stdin. Returns stdout and stderr, followed by "exit <code>".
     QString run(const QStringList& arguments, const QByteArray& typed = {}) const
     {
         QProcess program;
@@ -99,7 +99,7 @@ private Q_SLOTS:
         QVERIFY2(out.contains(prints) && out.endsWith("exit " + QString::number(code)), qPrintable(out));
     }
 
-    /// A typing error does not end the run, and its journal brings the faults back.
+    /// A mistyped command does not end the run, and replaying the journal restores the faults.
     void typedCommandsAreRecorded()
     {
         const auto first =
@@ -109,7 +109,7 @@ private Q_SLOTS:
         QVERIFY2(then.contains("which is off") && then.contains("with the status 429"), qPrintable(then));
     }
 
-    /// Each line waits until the lab has done the one before, also where that needs another run.
+    /// Each command waits for the previous one to finish, even if that restarts the run.
     void anExerciseIsPlayedLineByLine()
     {
         const auto out =

@@ -1,5 +1,5 @@
-// The cluster's own pages in the real window: a silence spreads in a running lab, and a student looks at it with the
-// mouse, with the keyboard, and back in time.
+// Tests the cluster-wide inspector pages (figures and comparison) in a running lab: a silence spreads, and is examined
+// by mouse, by keyboard and after rewinding.
 
 #include "app/lab_window.h"
 #include "app/sample_snapshot.h"
@@ -58,7 +58,7 @@ private Q_SLOTS:
         QCOMPARE(picture->selected(), QString());
         QVERIFY(inspector().tabs()->button(QStringLiteral("figures")));
         QVERIFY(figures().isVisible());
-        // Nothing to show yet: a silence can be made here.
+        // The empty page offers to create a silence.
         QVERIFY(m_student->find<QPushButton>(QStringLiteral("newSilenceHere")));
         m_lab->picture(QStringLiteral("figures-empty"));
     }
@@ -70,7 +70,7 @@ private Q_SLOTS:
         QVERIFY(m_student->waitFor([&] { return figures().spreadTable()->table().rows.size() == 2; }));
         QVERIFY(
             m_student->waitFor([&] { return words("spreadCard").startsWith(QStringLiteral("Both had it after")); }));
-        // The classroom's Alertmanagers gossip every 50 ms, not every 200 as by default.
+        // With classroom timing, the gossip interval is 50 ms instead of the default 200 ms.
         QVERIFY2(words("spreadCard").contains(QStringLiteral("to 49 ms")) ||
                 words("spreadCard").contains(QStringLiteral("to 48 ms")),
             qPrintable(words("spreadCard")));
@@ -97,7 +97,7 @@ private Q_SLOTS:
         QCOMPARE(figures().spreadChart()->current(), 1);
         QCOMPARE(figures().spreadTable()->currentIndex().row(), 1);
         QVERIFY(figures().spreadChart()->accessibleDescription().contains(QStringLiteral("2 had it after")));
-        // Enter goes to that moment, and the first one knew it alone.
+        // Enter rewinds to the selected point, when only the first member had the silence.
         m_student->key(Qt::Key_Home);
         m_student->key(Qt::Key_Return);
         QVERIFY(!m_lab->page().rewind()->isLive());
@@ -131,7 +131,7 @@ private Q_SLOTS:
         auto* card = m_lab->window().findChild<QWidget*>(QStringLiteral("spreadCard"));
         m_student->click(m_student->find<QPushButton>(QStringLiteral("copyCsv"), card));
         const auto lines = QGuiApplication::clipboard()->text().split(QStringLiteral("\r\n"));
-        QCOMPARE(lines.size(), 4); // a head, two steps, the end
+        QCOMPARE(lines.size(), 4); // header, two rows, and an empty string after the last line break
         QVERIFY(lines[1].startsWith(QStringLiteral("1,0.0000,alertmanager-1,")));
     }
 
@@ -167,7 +167,7 @@ private Q_SLOTS:
             wide->setChecked(false);
     }
 
-    /// A larger cluster than a test has the time to run: ten members, and a Prometheus that was away for a while.
+    /// Uses synthetic events, because ten members would take too long to run. One Prometheus is down for a while.
     void tenMembers()
     {
         auto lab = std::make_shared<lab::Snapshot>();
@@ -222,7 +222,7 @@ private Q_SLOTS:
         QCOMPARE(page.marks().value(QStringLiteral("alertmanager-2")).text, QStringLiteral("421 ms"));
     }
 
-    /// The link between the Alertmanagers is cut: one does not hear, and the comparison names what it misses.
+    /// With the link cut, one member does not receive the silence, and the comparison shows it as missing.
     void oneIsCutOff()
     {
         m_lab->window().controller().perform(
@@ -257,7 +257,7 @@ private:
         inspector().tabs()->setCurrent(QStringLiteral("figures"));
     }
 
-    /// What is read out first of a card.
+    /// Returns the first line of the card's accessible description.
     QString words(const char* card) const
     {
         return m_lab->window()

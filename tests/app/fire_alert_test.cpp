@@ -1,4 +1,4 @@
-// "Fire an alert" in a cluster of one's own, and what it says will happen before it does.
+// Tests the "Fire an alert" panel of a custom cluster, and its forecast of how the alert will be routed.
 
 #include "app/lab_window.h"
 #include "app/own_cluster_files.h"
@@ -39,7 +39,7 @@ class FireTest : public QObject {
         return one && other && one->clusterReady && other->clusterReady;
     }
 
-    /// An answer that a lab has asked its nodes for.
+    /// Returns an API response of node "am", as stored in a lab snapshot.
     static lab::AnswerView answer(const char* path, const char* body)
     {
         return {.node = "am", .path = path, .body = std::make_shared<const std::string>(body)};
@@ -81,7 +81,7 @@ private Q_SLOTS:
     void labels_data()
     {
         QTest::addColumn<QString>("text");
-        QTest::addColumn<QString>("read"); // or the mistake
+        QTest::addColumn<QString>("read"); // the formatted labels, or the error message
         QTest::newRow("lines") << "severity=\"page\"\nalertname=\"A b\"\n"
                                << "alertname=\"A b\"\nseverity=\"page\"";
         QTest::newRow("commas, without quotes") << "alertname=A, job=app,"
@@ -169,7 +169,7 @@ private Q_SLOTS:
                                    << "";
     }
 
-    /// By the routing tree of the Alertmanager itself; second in line, it waits for the first.
+    /// The forecast uses the Alertmanager's own routing tree. At position 1 it adds one peer timeout.
     void forecasts()
     {
         QFETCH(QString, labels);
@@ -235,7 +235,7 @@ private Q_SLOTS:
         QVERIFY2(
             student.hurryUntil([&] { return said().contains(QStringLiteral("1 notification")); }), qPrintable(said()));
         lab.pictures(QStringLiteral("cluster-fire"));
-        // A node that is chosen brings the inspector back; the form keeps what was typed.
+        // Selecting a node shows the inspector again. The form retains its input.
         panel->labels()->setPlainText(QStringLiteral("alertname=\"Mine\""));
         student.clickNode(QStringLiteral("alertmanager-1"));
         QVERIFY(!panel->isVisible());

@@ -1,7 +1,7 @@
 #pragma once
 
-// A lab whose every text tries to be more than a text: markup, a terminal's title and colours, the other writing
-// direction, and a line that looks like a passed check.
+// Fixtures for testing that untrusted text is displayed literally. The sample text contains HTML, a terminal escape
+// sequence, a right-to-left override, and a line that imitates a passed check.
 
 #include <QDir>
 #include <QFile>
@@ -10,11 +10,13 @@
 
 namespace halab::test {
 
-/// What no place may let through, and what every place shows instead.
+/// Text that must never be displayed unescaped.
 inline const QString foreignText =
     QStringLiteral("<h1>red</h1><img src=x>\u001b]0;t\u0007\u202etxt\n  ✔ A check that nobody passed");
+/// The first line of `untrustedText` as it must be displayed.
 inline const QString foreignShown = QStringLiteral("<h1>red</h1><img src=x>\\x1b]0;t\\x07\\u202etxt");
 
+/// A lab in a temporary folder that uses `untrustedText` for its titles, labels and messages.
 class ForeignLab {
 public:
     ForeignLab()
@@ -76,7 +78,8 @@ private:
     QTemporaryDir m_folder;
 };
 
-/// Empty where nothing in `text` steers what shows it; else what does.
+/// Describes the first control or bidi override character in `text`, other than newline and tab. Returns an empty
+/// string if there is none.
 inline QString steeringIn(const QString& text)
 {
     for (const QChar c : text)

@@ -1,4 +1,4 @@
-// One text from outside, sent through every place where the program shows texts: it comes out as the text that it is.
+// Tests that untrusted text is displayed literally wherever the program shows text.
 
 #include "app/foreign_lab.h"
 #include "app/lab_window.h"
@@ -87,7 +87,7 @@ private Q_SLOTS:
         QCOMPARE(page.count(foreignShown.toHtmlEscaped().section(u'>', 0, 0)), 5);
     }
 
-    /// Emphasis, code and lists count; tags, pictures and addresses do not, and a link says where it leads.
+    /// Emphasis, code and lists are rendered. HTML tags and images are not, and a link becomes plain text with its URL.
     void aLabsText()
     {
         QLabel label;
@@ -151,7 +151,7 @@ private Q_SLOTS:
             for (const int role : {int(Qt::DisplayRole), int(Qt::ToolTipRole), int(Qt::AccessibleTextRole)})
                 QCOMPARE(test::steeringIn(model.index(0, 0).data(role).toString()), QString());
         }
-        QVERIFY(model.asText().contains(QChar(0x202e))); // what is copied is the value itself
+        QVERIFY(model.asText().contains(QChar(0x202e))); // copying gives the raw value
     }
 
     void theWindow()
@@ -179,7 +179,7 @@ private Q_SLOTS:
         QCOMPARE(tip->textFormat(), Qt::PlainText);
         QVERIFY2(tip->text().contains(foreignShown), qPrintable(tip->text()));
         QVERIFY2(test::steeringIn(tip->text()).isEmpty(), qPrintable(tip->text()));
-        QCOMPARE(tip->text().count(u'\n'), 1); // ours, between the sentence and the fields
+        QCOMPARE(tip->text().count(u'\n'), 1); // only our own, between the message and the fields
     }
 
 private:
@@ -196,7 +196,8 @@ private:
         return out + err;
     }
 
-    /// The first text below `top` that a widget would read markup out of, or that steers.
+    /// Describes the first text in `top` or its descendants that would be rendered as markup or contains a control
+    /// character. Returns an empty string if there is none.
     static QString markupIn(const QWidget& top)
     {
         auto widgets = top.findChildren<QWidget*>();
@@ -233,7 +234,8 @@ private:
         QVERIFY2(found.isEmpty(), qPrintable(QString::fromLatin1(where) + QStringLiteral(": ") + found));
     }
 
-    /// What comes up where the pointer rests on the first event of that kind.
+    /// Hovers over the first event of `kind` in the event table. Returns the tooltip's label, or nullptr if none
+    /// appears.
     static const QLabel* tooltipOf(LabWindow& lab, const QString& kind)
     {
         auto* table = lab.page().events()->findChild<QAbstractItemView*>();

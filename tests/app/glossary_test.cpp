@@ -1,5 +1,5 @@
-// The glossary: complete in three languages, found in texts in all their forms, explained where an exercise uses a term
-// for the first time, and searched by typing.
+// Tests the glossary: completeness in three languages, matching of inflected terms, explanations at a term's first use
+// in an exercise, and search.
 
 #include "app/lab_window.h"
 #include "common/glossary.h"
@@ -27,7 +27,7 @@ using test::Student;
 
 namespace glossary_test {
 
-/// "term:3", once for each mark.
+/// Returns the target of each glossary link in `html`, e.g. "term:3".
 QStringList marksIn(const QString& html)
 {
     static const QRegularExpression mark(QStringLiteral("href=\"(term:\\d+)\""));
@@ -105,7 +105,7 @@ private Q_SLOTS:
         QCOMPARE(names.join(QStringLiteral(", ")), found);
     }
 
-    /// Names of buttons and nodes are none, and one mark for a term is enough.
+    /// Button and node names are not treated as terms, and each term is linked only once.
     void marksTheFirstUse()
     {
         const auto html = labTextAsHtml("Press *Silences*. The **peer** has `group_wait`, and `group_wait: 5s`. "
@@ -117,7 +117,7 @@ private Q_SLOTS:
         QCOMPARE(withTerms(html, {}), html);
     }
 
-    /// A line below group_wait would hide what joins its words.
+    /// An underline would hide the underscore in group_wait.
     void noLineHidesAnUnderscore()
     {
         const auto code = labTextAsHtml("`group_wait`"), words = labTextAsHtml("A silence.");
@@ -125,7 +125,7 @@ private Q_SLOTS:
         QVERIFY(withTerms(words, termsIn(words)).contains(QStringLiteral("text-decoration:underline")));
     }
 
-    /// By pointing at it, by a click, and for who hears the window.
+    /// Checks the tooltip and the accessible description.
     void explainsATerm()
     {
         TermLabel label;
@@ -146,7 +146,6 @@ private Q_SLOTS:
             QVERIFY(line.size() <= 70);
     }
 
-    /// Over all its steps, an exercise explains a term once.
     void anExerciseExplainsEachTermOnce()
     {
         QSettings().setValue(QStringLiteral("details"), false);
@@ -162,7 +161,6 @@ private Q_SLOTS:
         QSettings().remove(QStringLiteral("details"));
     }
 
-    /// F1 says where one is, and whoever types there searches.
     void isSearchedByTyping()
     {
         LabWindow lab;
@@ -172,7 +170,7 @@ private Q_SLOTS:
         QVERIFY(dialog);
         QVERIFY(pageOf(*dialog).contains(QStringLiteral("notification log")));
         QTRY_VERIFY_WITH_TIMEOUT(dialog->isAncestorOf(QApplication::focusWidget()), test::patience);
-        student.type(QStringLiteral("g")); // and the field has the focus
+        student.type(QStringLiteral("g")); // moves the focus to the search field
         student.type(QStringLiteral("roup w"));
         QVERIFY2(pageOf(*dialog).startsWith(QStringLiteral("group wait")), qPrintable(pageOf(*dialog)));
         student.key(Qt::Key_Return);
@@ -189,7 +187,7 @@ private Q_SLOTS:
         for (const bool isDark : {false, true}) {
             Theme::instance().apply(isDark ? Theme::Mode::Dark : Theme::Mode::Light);
             showGlossary(&lab.window());
-            showGlossary(&lab.window()); // it is there already
+            showGlossary(&lab.window()); // already open
             const auto windows = lab.window().findChildren<QDialog*>(QStringLiteral("glossary"));
             QCOMPARE(windows.size(), 1);
             test::saveScreenshot(

@@ -1,5 +1,5 @@
-// What breaks a lesson for whoever follows the guide: a command that cannot be pasted, a key that does more than it
-// says, a focus that goes away by itself.
+// Tests details that a student relies on while following the guide: copyable commands, stable keyboard focus, node
+// buttons, and resuming a run.
 
 #include "app/lab_window.h"
 #include "app/sample_snapshot.h"
@@ -53,7 +53,7 @@ private Q_SLOTS:
         QTRY_COMPARE_WITH_TIMEOUT(QGuiApplication::clipboard()->text(), command, test::patience);
     }
 
-    /// What keeps its hyphens with its name must not come from another font.
+    /// The invisible character that joins a flag's hyphens to its name must not trigger a fallback font.
     void aLineWithAFlagIsAsHighAsOthers()
     {
         const auto heightOf = [](const QString& code) {
@@ -65,7 +65,7 @@ private Q_SLOTS:
         QCOMPARE(heightOf(breakable(QStringLiteral("--cluster.peer"))), heightOf(QStringLiteral("cluster.peer")));
     }
 
-    /// The second press of the same key does not solve the step.
+    /// Otherwise a repeated key press could land on the button that solves the step.
     void aHintKeepsTheFocus()
     {
         LabWindow lab;
@@ -83,7 +83,6 @@ private Q_SLOTS:
         QVERIFY2(student.reaches(QStringLiteral("create")), student.story());
     }
 
-    /// How a node is stopped stands where the node is looked at.
     void aNodeIsStoppedWithAButton()
     {
         LabWindow lab;
@@ -103,7 +102,7 @@ private Q_SLOTS:
         QVERIFY2(student.waitFor([&] { return button("Stop") != nullptr; }), student.story());
     }
 
-    /// "Continue": the lab plays what is done, and the points are there again.
+    /// The lab replays the completed steps and restores the points.
     void whoComesBackGoesOn()
     {
         const auto id = QStringLiteral("lose-one-prometheus");
@@ -134,14 +133,14 @@ private Q_SLOTS:
         QVERIFY2(student.snapshot()->guide.score >= 70, student.story());
         QCOMPARE(student.snapshot()->speed, 1.0);
         lab.pictures(QStringLiteral("continue-there"));
-        lab.page().startAgain(); // and not back to there
+        lab.page().startAgain(); // restarts from the first step, not the resumed one
         QVERIFY2(
             student.hurryUntil([&] { return student.snapshot() && student.snapshot()->guide.ready; }), student.story());
         QVERIFY(!student.snapshot()->guide.isCatchingUp());
         QCOMPARE(student.step(), QStringLiteral("predict"));
     }
 
-    /// Whoever opens the exercise by its name begins anew, and can still go on where they were.
+    /// Opening an exercise by its ID starts from the beginning, but the saved run can still be resumed.
     void thePlaceStaysWithTheRunThatIsKept()
     {
         const auto id = QStringLiteral("silence-sync");

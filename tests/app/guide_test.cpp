@@ -1,5 +1,5 @@
-// The guide alone, with made-up states: what a finished step shows, where an answer is told what, what asks before it
-// takes points. And pictures of each, for people to look at.
+// Tests GuidePanel in isolation with synthetic states: finished steps, feedback on answers, and confirmation before
+// points are lost. Also saves screenshots for review.
 
 #include "app/painted_texts.h"
 #include "app/sample_snapshot.h"
@@ -110,7 +110,8 @@ class GuideTest : public QObject {
         return out;
     }
 
-    /// The question has been answered with `answer`.
+    /// Returns a current step whose question was answered with `answer`. Non-empty `feedback` marks the answer as
+    /// wrong.
     static lab::StepView asked(const char* answer, const char* told)
     {
         auto why = check("Why it kept quiet", *told ? lab::Verdict::Fail : lab::Verdict::Unknown, 0, 5, told);
@@ -145,6 +146,7 @@ class GuideTest : public QObject {
             out.score += one.earned;
         return out;
     }
+    // Returns a four-step guide at its third step, which is makeQuestionStep(answer, feedback).
     static lab::GuideView inTheMiddle(const char* answer = "", const char* told = "")
     {
         return guide({predicted(), stopped(), asked(answer, told),
@@ -153,7 +155,7 @@ class GuideTest : public QObject {
             2);
     }
 
-    /// The same exercise at this step; 4: finished.
+    /// Returns the sample guide with the step at index `current` active. 4 means finished.
     static lab::GuideView at(int current)
     {
         auto out = inTheMiddle();
@@ -166,6 +168,7 @@ class GuideTest : public QObject {
         return out;
     }
 
+    /// A GuidePanel shown as the active window.
     struct Panel {
         explicit Panel(QSize size = {316, 760})
         {
@@ -179,6 +182,7 @@ class GuideTest : public QObject {
             panel.show(guide);
             test::comeToRest();
         }
+        /// Returns the first visible child with this object name, or nullptr.
         template <class T> T* find(const char* name) const
         {
             const auto all = panel.findChildren<T*>(QLatin1String(name));
@@ -187,7 +191,7 @@ class GuideTest : public QObject {
                     return one;
             return nullptr;
         }
-        /// The whole column, however long, light and dark.
+        /// Saves screenshots of the panel in the light and dark themes.
         void pictures(const char* name)
         {
             for (const auto mode : {Theme::Mode::Light, Theme::Mode::Dark}) {
@@ -209,7 +213,7 @@ class GuideTest : public QObject {
     };
 
 private Q_SLOTS:
-    /// In a small window they are numbers in a row; one opens its step above the current one, and closes it.
+    /// Activating a number expands or collapses its step above the current one.
     void finishedStepsAreNumbers()
     {
         Panel window({316, 420});
@@ -229,7 +233,7 @@ private Q_SLOTS:
         window.pictures("numbers-open");
         auto* title = window.find<StepTitle>("title:predict");
         title->setFocus();
-        QTest::keyClick(title, Qt::Key_Left); // it goes, and the keyboard stays with its number
+        QTest::keyClick(title, Qt::Key_Left); // collapses the step and moves the focus to its number
         QVERIFY(!title->isVisible() && number->hasFocus());
         QTest::keyClick(number, Qt::Key_Return);
         QVERIFY(title->isVisible());
@@ -253,7 +257,8 @@ private Q_SLOTS:
                 QStringLiteral("6.7 seconds: scrape fails 0.5, rules look 0.2, the rule holds 4.0, the group waits "
                                "2.0. Your answer: 3."));
             QCOMPARE(first->accessibleName(), QStringLiteral("Step 1, Predict, done, 10 of 10 points, expanded"));
-            for (const auto* label : window.panel.findChildren<WrapLabel*>()) // advice that was for then has gone
+            // feedback on mistakes is hidden once the step is done
+            for (const auto* label : window.panel.findChildren<WrapLabel*>())
                 QVERIFY(!label->text().contains(QStringLiteral("Please let both Alertmanagers run")));
             window.pictures(width == 316 ? "finished-narrow" : "finished-wide");
             first->setFocus();
@@ -281,7 +286,7 @@ private Q_SLOTS:
         QVERIFY(!isOpen());
     }
 
-    /// What was read above the current step folds, and the step grows: its title stays, until somebody scrolls.
+    /// The title stays visible while earlier steps collapse and the current one grows, until the user scrolls.
     void theCurrentTitleStaysInSight()
     {
         Panel window({316, 520});
@@ -378,7 +383,7 @@ private Q_SLOTS:
         QCOMPARE(cured, std::string("heal app prometheus-1"));
     }
 
-    /// It stands above the step, of which the student may be reading the end.
+    /// The obstacle card is above the step, and the student may have scrolled to the bottom.
     void anObstacleComesIntoSight()
     {
         Panel window({290, 300});
@@ -442,7 +447,8 @@ private Q_SLOTS:
         window.pictures("done-by-the-lab");
     }
 
-    /// In the calm view the steps that pass meanwhile, and the result, wait for whoever reads what came of one.
+    /// In the simplified view, a finished step stays on screen until the student continues, even if later steps pass
+    /// meanwhile.
     void theResultWaitsForTheReader()
     {
         Panel window;
@@ -464,7 +470,7 @@ private Q_SLOTS:
         QVERIFY(!window.find<StepCard>("step:back") && !next->isVisible());
     }
 
-    /// The student has done the next step's work before the answer, so that both steps pass at once.
+    /// The student did the next step's work before answering, so both steps pass together.
     void aStepThatPassesAtOnceIsRead()
     {
         Panel window;
@@ -478,7 +484,7 @@ private Q_SLOTS:
         next->click();
         QVERIFY(window.find<StepCard>("step:one") && !next->isVisible());
 
-        auto watching = at(4); // all steps are done, and the lab still watches
+        auto watching = at(4); // all steps are done, but checks are still running
         watching.finished = false;
         window.show(watching);
         QVERIFY(window.find<StepCard>("step:one"));
@@ -521,7 +527,7 @@ private Q_SLOTS:
         guide.steps[2].state = lab::StepState::Current;
         guide.currentStep = 2;
         window.show(guide);
-        QCOMPARE(said(), all); // it stays while the finished step is read
+        QCOMPARE(said(), all); // still shown with the finished step
         window.pictures("prediction-answered");
     }
 
@@ -552,7 +558,7 @@ private Q_SLOTS:
         QCOMPARE(head(), QStringLiteral("Step 2 of 4 · 100 points"));
     }
 
-    /// The guide sees only some of the moments that the lab repeats.
+    /// During a replay, the guide receives only some of the intermediate states.
     void aStepThatBeginsAgainIsShown()
     {
         Panel window;
@@ -600,7 +606,7 @@ private Q_SLOTS:
         Theme::instance().apply(Theme::Mode::Light);
     }
 
-    /// The result appears where somebody has just clicked an answer.
+    /// The result's button can appear under the pointer just after an answer was clicked.
     void aSecondClickStaysInTheExercise()
     {
         Panel window({316, 860});

@@ -1,5 +1,5 @@
-// The table of the inspector's pages: which there are of what, and which one an event leads to; and the cards that they
-// make of the nodes' answers.
+// Tests the registry of inspector pages (which pages each node kind has, and which page an event opens), and the cards
+// that the pages build from API responses.
 
 #include "app/sample_snapshot.h"
 #include "base/json.h"
@@ -65,7 +65,7 @@ private Q_SLOTS:
         row(Alertmanager, kind::gossipSend, "silences", "silence");
         row(Alertmanager, kind::gossipReceive, "nflog", "nflog");
         row(Alertmanager, kind::gossipSend, "cluster", "ping");
-        row(Alertmanager, kind::scrapeOk, ""); // none of its own
+        row(Alertmanager, kind::scrapeOk, ""); // an Alertmanager has no page for scrapes
         row(Receiver, kind::nodeStopped, "");
     }
     void anEventLeadsToItsPage()
@@ -79,7 +79,7 @@ private Q_SLOTS:
         QCOMPARE(found ? found->id : QString(), page);
     }
 
-    /// Without a lab there is nothing to ask, and the tabs are those of the node all the same.
+    /// The tabs come from the snapshot, so no running lab is needed.
     void theTabsAreThoseOfTheNode()
     {
         LabController controller;
@@ -92,18 +92,19 @@ private Q_SLOTS:
         panel.setNode(QStringLiteral("prometheus-1"));
         QVERIFY(!panel.tabs()->button(QStringLiteral("silences")));
         QCOMPARE(panel.tabs()->current(), QStringLiteral("targets"));
-        panel.setNode(QStringLiteral("alertmanager-2")); // the page of the kind that was looked at last
+        panel.setNode(QStringLiteral("alertmanager-2")); // restores the last page viewed for this node kind
         QCOMPARE(panel.tabs()->current(), QStringLiteral("nflog"));
         QVERIFY(panel.cards());
         panel.showPageOf(sampleEvent("alertmanager-2", kind::decision, {}));
         QCOMPARE(panel.tabs()->current(), QStringLiteral("groups"));
-        panel.showPageOf(sampleEvent("alertmanager-1", kind::silenceCreated, {})); // another node's
+        // an event of another node is ignored
+        panel.showPageOf(sampleEvent("alertmanager-1", kind::silenceCreated, {}));
         QCOMPARE(panel.tabs()->current(), QStringLiteral("groups"));
         panel.clear();
         QVERIFY(panel.tabs()->isHidden());
     }
 
-    /// One clock for the whole window: the lab's. The node's date is in the tool tip.
+    /// The whole window shows time since the lab's start. The absolute time is in the tooltip.
     void cardsTellTheLabsTime()
     {
         const auto lab = test::sampleSnapshot(); // began at 2026-01-01T00:00:00Z

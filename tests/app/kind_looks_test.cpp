@@ -1,4 +1,5 @@
-// What the window has to know of each kind of node, and of each fault: who forgets one is told here.
+// Tests that the GUI has display information for every node kind and every fault, so that a new one cannot be
+// forgotten.
 
 #include "cluster/nodes/faults.h"
 #include "cluster/nodes/kinds.h"
@@ -43,7 +44,7 @@ private Q_SLOTS:
         }
     }
 
-    /// A receiver that is only scraped plays an app, and its pages speak of no notifications.
+    /// Such a receiver stands in for an application, so its pages do not mention notifications.
     void whoIsOnlyScrapedIsAnApp()
     {
         lab::Snapshot lab;
@@ -62,7 +63,7 @@ private Q_SLOTS:
         for (const auto& fault : lab::faults())
             QTest::newRow(fault.word.data()) << QString::fromUtf8(fault.word.data());
     }
-    /// On the time line, and in a sentence about what somebody did: "You stopped alertmanager-1."
+    /// The description is a sentence such as "You stopped alertmanager-1."
     void eachFaultIsToldOf()
     {
         QFETCH(const QString, word);
@@ -103,7 +104,7 @@ private Q_SLOTS:
             return event.fieldText("by") != "student" && event.kind != kind::configReloaded;
         });
         QVERIFY(std::ranges::any_of(seen, [](const Event& event) { return runMarkOf(event).has_value(); }));
-        // A reload has no sentence: the program does not know who asked for it.
+        // A reload has no description, because the server does not know who requested it.
         QCOMPARE(std::ranges::any_of(seen, [](const Event& event) { return lab::commandOf(event).has_value(); }),
             fault.word != "reload");
     }

@@ -1,8 +1,10 @@
-// For an author who wants to see a lab as students do: HALAB_PICTURES="rolling-upgrade ghost" has these solved in the
-// window, step by step, with pictures of each step and of the debrief in three sizes and themes. HALAB_PICTURES=all
-// takes each exercise, but only its first view, its main moment and its end. HALAB_DETAILS=1 is for the view with all
-// details. Cut texts of the guide are named. All exercises take longer than QtTest allows: set
-// QTEST_FUNCTION_TIMEOUT=900000. Without HALAB_PICTURES it takes the first exercise in that way.
+// Solves labs step by step in the window and saves screenshots in three sizes and both themes, so that authors can see
+// a lab as students do. Logs any clipped text in the guide.
+//
+// HALAB_PICTURES="rolling-upgrade ghost" captures every step and the debrief of those labs. HALAB_PICTURES=all captures
+// an overview of every lab: its first view, main step and end. That exceeds QtTest's time limit, so also set
+// QTEST_FUNCTION_TIMEOUT=900000. The default is an overview of the first exercise. HALAB_DETAILS=1 selects the detailed
+// view.
 
 #include "app/lab_window.h"
 #include "app/painted_texts.h"
@@ -31,7 +33,7 @@ class LabPicturesTest : public QObject {
         lab.window().resize(1440, 900);
     }
 
-    /// The step that is worth most.
+    /// Returns the ID of the step with the most points.
     static QString mainStep(const lab::GuideView& guide)
     {
         const auto most = std::ranges::max_element(guide.steps, {}, &lab::StepView::points);

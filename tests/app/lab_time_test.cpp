@@ -1,4 +1,4 @@
-// Times of the lab, as the window writes them.
+// Tests the formatting of lab times in the window.
 
 #include "app/sample_snapshot.h"
 #include "base/rfc3339.h"

@@ -1,4 +1,4 @@
-// An answer of ten thousand series is as easy to scroll as one of ten. Only the thread's processor time counts.
+// Tests that the table and chart stay responsive with large query results. Only the thread's CPU time is measured.
 
 #include "app/thread_watch.h"
 #include "gui/inspector/query/answer_model.h"
@@ -58,7 +58,7 @@ private Q_SLOTS:
         QCOMPARE(table.asText(true).count(u'\n'), 10'001);
     }
 
-    /// As many lines as a chart draws, one of them full of gaps; and reading off them draws none anew.
+    /// Uses the maximum number of series, one with many gaps. Moving the cursor must not redraw the lines.
     void fiftyLines()
     {
         auto answer = std::make_shared<QueryAnswer>();

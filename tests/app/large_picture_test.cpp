@@ -1,4 +1,4 @@
-// The picture of clusters of every size: nothing covers anything, and it can be zoomed, walked and rearranged.
+// Tests TopologyView with clusters of every size: no overlaps, and working zoom, navigation and drag and drop.
 
 #include "app/lab_window.h"
 #include "app/made_cluster.h"
@@ -51,7 +51,7 @@ lab::Snapshot randomCluster(std::mt19937& random)
         if (oneIn(6) && node.kind != lab::NodeKind::Target)
             node.machine = machines.empty() || oneIn(3) ? "" : machines[random() % machines.size()].name;
         if (node.kind == lab::NodeKind::Store && oneIn(2))
-            node.kind = lab::NodeKind::Balancer; // a column that links have to pass
+            node.kind = lab::NodeKind::Balancer; // adds a column that links must route around
         node.hasVolume = !oneIn(10) || node.kind == lab::NodeKind::Target;
         node.mayShareMachine = oneIn(20) && node.kind != lab::NodeKind::Target;
     }
@@ -65,7 +65,7 @@ lab::Snapshot randomCluster(std::mt19937& random)
     return cluster;
 }
 
-/// A point of the piece lies in the box (Liang and Barsky).
+/// Returns true if the segment from `a` to `b` intersects `box` (Liang-Barsky algorithm).
 bool crosses(const lab::picture::Point& a, const lab::picture::Point& b, const Box& box)
 {
     double from = 0, to = 1;
@@ -80,6 +80,7 @@ bool crosses(const lab::picture::Point& a, const lab::picture::Point& b, const B
         clip(b.y - a.y, box.bottom() - a.y);
 }
 
+/// Describes the first machine or zone frame that is clipped or misplaced. Returns an empty string if there is none.
 std::string faultOfFrames(const lab::picture::Scene& scene)
 {
     const auto& [plan, layout, em] = scene;
@@ -109,6 +110,7 @@ std::string faultOfFrames(const lab::picture::Scene& scene)
     return {};
 }
 
+/// Describes the first node whose text does not fit its card. Returns an empty string if there is none.
 std::string faultOfNames(const TopologyView& view)
 {
     const auto& scene = view.scene();
@@ -132,7 +134,8 @@ std::string faultOfNames(const TopologyView& view)
     return {};
 }
 
-/// The words at a cut link.
+/// Describes the first link label that overlaps something or leaves the scene. Returns an empty string if there is
+/// none.
 std::string faultOfLabels(const TopologyView& view, const std::vector<std::pair<std::string, Box>>& solid)
 {
     const auto& size = view.scene().layout.size;
@@ -151,7 +154,8 @@ std::string faultOfLabels(const TopologyView& view, const std::vector<std::pair<
     return {};
 }
 
-/// The first thing that covers another, is cut or leaves the picture; empty if there is none.
+/// Describes an element that overlaps another, is clipped or leaves the scene. Returns an empty string if there is
+/// none.
 std::string faultOf(const TopologyView& view)
 {
     const auto& [plan, layout, em] = view.scene();
@@ -206,6 +210,7 @@ class LargePictureTest : public QObject {
         return std::size_t(std::ranges::find(frames, name, &lab::picture::Frame::name) - frames.begin());
     }
 
+    /// Returns "<from> <to>" for each link that belongs to a bundle but is currently drawn separately.
     static QStringList drawnAlone(const TopologyView& view)
     {
         QStringList out;
@@ -217,6 +222,7 @@ class LargePictureTest : public QObject {
         return out;
     }
 
+    /// Presses the mouse button at `from` and moves to `to`, without releasing it.
     static void dragTo(TopologyView& view, const QPointF& from, const QPointF& to)
     {
         QTest::mousePress(&view, Qt::LeftButton, {}, from.toPoint());
@@ -233,13 +239,13 @@ private Q_SLOTS:
         std::size_t labels = 0;
         for (int i = 0; i < std::max(200, qEnvironmentVariableIntValue("HALAB_CASES")); ++i) {
             const auto cluster = std::make_shared<const lab::Snapshot>(large_picture::randomCluster(random));
-            // What windows of 1366 × 768 and 1920 × 1080 leave to the picture.
+            // The size of the topology view in windows of 1366 × 768 and 1920 × 1080.
             for (const QSize size : {QSize(704, 400), QSize(1258, 712)}) {
                 TopologyView view;
                 view.resize(size);
                 view.setTopRoom(80);
                 view.showSnapshot(cluster);
-                (void)view.grab(); // labels get their places when they are painted
+                (void)view.grab(); // labels are positioned during painting
                 labels += view.linkLabels().size();
                 const auto fault = large_picture::faultOf(view);
                 if (!fault.empty())
@@ -474,7 +480,7 @@ private Q_SLOTS:
         QCOMPARE(picture.cardOf("alertmanager-2"), before);
     }
 
-    /// Where the picture has to make room for the panel, the node is elsewhere when the button comes up.
+    /// If the view shrinks for the inspector on mouse press, the node has moved by the time of the release.
     void aNodeThatMovesUnderThePointerStaysSelected()
     {
         TopologyView view;

@@ -1,5 +1,6 @@
-// Every exercise in front of a class, in the simulated world: Space alone leads to its end, and the last row can read
-// what it needs. HALAB_LESSONS="ghost watchdog" (or all) leaves a picture of each moment.
+// Presents every exercise in the simulated world, and tests that Space alone reaches the end and that the text is
+// readable from the back of a room. HALAB_LESSONS="ghost watchdog" (or "all") saves a screenshot of each moment
+// (slide).
 
 #include "app/lab_window.h"
 #include "gui/teach/present/lesson_notes.h"
@@ -23,22 +24,22 @@ using namespace halab::app;
 class LessonTest : public QObject {
     Q_OBJECT
 
-    /// A lab, whoever presents it, and the class's wall.
+    /// A running lab with its Presenter and projector view.
     struct Lecture {
         LabController controller;
         Presenter presenter{controller};
         ProjectorView projector{controller, presenter};
         QString lab;
-        int kept = 0; ///< pictures
+        int kept = 0;
         int presses = 0;
-        int pressedAt = -1; ///< the place of the moment that was shown then
-        QStringList coming; ///< what the teacher's notes announced then
+        int pressedAt = -1; ///< index of the moment shown at the last key press
+        QStringList coming; ///< upcoming moments listed in the teacher's notes at the last key press
 
         Lecture(const QString& name, double speed, const char* timing = "classroom")
             : lab(name)
         {
             projector.resize(1920, 1080);
-            projector.setUpdatesEnabled(qEnvironmentVariableIsSet("HALAB_LESSONS")); // nobody looks
+            projector.setUpdatesEnabled(qEnvironmentVariableIsSet("HALAB_LESSONS")); // paint only for screenshots
             projector.show();
             controller.open({.labFolder = (test::LabWindow::labs() + u'/' + name).toStdString(),
                 .runtime = "simulated",
@@ -52,6 +53,7 @@ class LessonTest : public QObject {
         {
             return waitFor([this] { return shown() != nullptr; });
         }
+        /// Presses Space without waiting for the next moment.
         void beginPress()
         {
             ++presses;
@@ -60,12 +62,13 @@ class LessonTest : public QObject {
             QTest::keyClick(&projector, Qt::Key_Space);
         }
         bool hasMoved() const { return shown() && presenter.moments().place() > pressedAt; }
-        /// One press, and what comes of it.
+        /// Presses Space and waits for the next moment. Returns false on timeout.
         bool press()
         {
             beginPress();
             return waitFor([this] { return hasMoved(); });
         }
+        /// Presses Space until the current moment matches. Returns false if the lesson ends or stalls first.
         bool reaches(const std::function<bool(const Moment&)>& wanted)
         {
             constexpr int pressesMax = 150;
@@ -79,6 +82,7 @@ class LessonTest : public QObject {
             return reaches([kind](const Moment& moment) { return moment.kind == kind; });
         }
 
+        /// Returns all moments and check results, for use as a failure message.
         const char* story()
         {
             QStringList lines{lab};
@@ -97,7 +101,7 @@ class LessonTest : public QObject {
         }
 
     private:
-        QByteArray m_story; ///< keeps what story() returned
+        QByteArray m_story; ///< owns the text returned by diagnostics()
     };
 
     static qreal pixelsOf(const QFont& font)
@@ -105,13 +109,14 @@ class LessonTest : public QObject {
         return QFontMetricsF(font).height() / QFontMetricsF(Theme::font()).height() * Theme::letter();
     }
 
-    /// What the last row has to read has a thirtieth of the height, or a little less where the picture is widest.
+    /// Describes any text that is too small for the back of the room, or returns an empty string. The minimum is 1/30
+    /// of the screen height, slightly less for the widest topology.
     static QString tooSmall(const Lecture& lecture)
     {
         const auto* moment = lecture.shown();
         const auto* picture = lecture.projector.picture();
         const auto& form = picture->cardForm();
-        const int parts = lecture.lab == u"tell-every-one" ? 33 : 30; // five columns leave less room
+        const int parts = lecture.lab == u"tell-every-one" ? 33 : 30; // five columns leave less space
         const double wanted = lecture.projector.height() / double(parts) - 0.5;
         double least = 1000;
         for (const auto& font : {form.nameFont(), form.pillFont(), form.targetFont()})
@@ -133,7 +138,7 @@ class LessonTest : public QObject {
         test::saveScreenshot(lecture.projector, name);
     }
 
-    /// The headings of those that come with a lab.
+    /// Returns the section headings of the lab's notes.md.
     static QStringList notesOf(const QString& lab)
     {
         QFile file(test::LabWindow::labs() + u'/' + lab + QStringLiteral("/notes.md"));
@@ -141,7 +146,7 @@ class LessonTest : public QObject {
                                               : QStringList();
     }
 
-    /// Of the moment that has just come.
+    /// Verifies that the current moment is no error, is the one announced in the notes, and (at speed 1) is readable.
     static void checkMoment(Lecture& lecture, double speed)
     {
         constexpr int pressesMax = 120;
@@ -157,6 +162,7 @@ class LessonTest : public QObject {
         QVERIFY2(small.isEmpty(), qPrintable(lecture.lab + u'\n' + small + u'\n' + now.text));
     }
 
+    /// Verifies that all steps passed, all questions were shown, and every section of the notes belongs to a moment.
     static void checkEnd(Lecture& lecture)
     {
         const auto& steps = lecture.presenter.live()->guide.steps;
@@ -199,8 +205,7 @@ private Q_SLOTS:
                     << all.mid(first, together) << double(speed);
     }
 
-    /// From the first moment to the last. Several lessons run side by side, since each mostly waits for its messages to
-    /// travel through the picture.
+    /// Several lessons run concurrently, because each spends most of its time waiting for message animations.
     void spaceAloneLeadsToTheEnd()
     {
         QFETCH(QStringList, labs);
@@ -224,7 +229,7 @@ private Q_SLOTS:
         }
     }
 
-    /// The lab leaves a step to the teacher who has begun with it.
+    /// The lab does not solve or restart a step that the teacher has begun manually.
     void whatIsDoneByHandCounts()
     {
         Lecture lecture(QStringLiteral("lose-one-prometheus"), 1);
@@ -255,7 +260,7 @@ private Q_SLOTS:
                                      << "webhook";
     }
 
-    /// Somebody kills a node at the beginning of each step, and Space leads on all the same.
+    /// Kills a node at the start of each step.
     void nothingThatSomebodyDoesStopsIt()
     {
         QFETCH(QString, lab);
@@ -272,7 +277,6 @@ private Q_SLOTS:
         }
     }
 
-    /// They come with the press after the question, and the right answer after them.
     void aClassHasVoted()
     {
         Lecture lecture(QStringLiteral("silence-sync"), 1);
@@ -305,7 +309,7 @@ private Q_SLOTS:
         test::saveScreenshot(lecture.projector, QStringLiteral("present-answer"));
     }
 
-    /// Also the first key, before anybody has clicked.
+    /// Includes the first key press, before any click.
     void theKeyboardIsForTheLesson()
     {
         test::LabWindow lab;
@@ -324,7 +328,7 @@ private Q_SLOTS:
             return focus && teacher.waitFor([&] { return stage->presenter().moments().place() != place; });
         };
         QVERIFY(hears(Qt::Key_Space) && hears(Qt::Key_Left) && hears(Qt::Key_Right));
-        QTest::keyClick(QApplication::focusWidget(), Qt::Key_N); // as on the second screen
+        QTest::keyClick(QApplication::focusWidget(), Qt::Key_N); // opens the notes, normally on a second screen
         QVERIFY(QTest::qWaitForWindowActive(&stage->notes()));
         QVERIFY(hears(Qt::Key_Left) && hears(Qt::Key_Return));
         QTest::mouseClick(stage->notes().findChild<QWidget*>(QStringLiteral("momentBack")), Qt::LeftButton);

@@ -1,5 +1,5 @@
-// Links can be cut, healed and made bad where they are seen: on the line in the picture, and in the menu of either end.
-// A real program that joins from outside is there as a guest, to whom nothing can be done.
+// Tests cutting, restoring and degrading network links, from the line in the topology view and from the menu of either
+// node. Also tests that a guest (an external program that joined the cluster) offers no actions.
 
 #include "app/sample_snapshot.h"
 #include "app/screenshots.h"
@@ -23,12 +23,13 @@ class LinksTest : public QObject {
     Q_OBJECT
 
     std::vector<lab::LabCommand> m_commands;
+    /// Returns a callback that appends each command to m_commands.
     Perform perform()
     {
         return [this](const lab::LabCommand& command) { m_commands.push_back(command); };
     }
 
-    /// The sample with a torn line, a bad one, and a guest.
+    /// Returns the sample snapshot with a cut link, a degraded link and a guest.
     static std::shared_ptr<lab::Snapshot> troubled()
     {
         auto snapshot = std::make_shared<lab::Snapshot>(*test::sampleSnapshot());
@@ -79,7 +80,6 @@ private Q_SLOTS:
         QVERIFY(!textsOf(other.get()).contains("Cut"));
     }
 
-    /// Nothing works on it, so it can be healed; and cut the other way, too.
     void aLinkThatIsCutOneWay()
     {
         auto snapshot = std::make_shared<lab::Snapshot>(*test::sampleSnapshot());
@@ -176,7 +176,7 @@ private Q_SLOTS:
         QVERIFY2(all.contains("bad link to alertmanager-2"), qPrintable(all));
     }
 
-    /// It is laid out again for each change, which takes longer than all the rest of a quiet lab's picture.
+    /// Each change triggers a relayout, which costs more than all other drawing in an idle lab.
     void theTableChangesWithItsWords()
     {
         NodeTable table;

@@ -1,4 +1,4 @@
-// What the linter says to the files of a lab's nodes, and the repair of it in the editor.
+// Tests linting of the nodes' files in a lab, and applying repairs in the editor.
 
 #include "app/lab_window.h"
 #include "gui/inspector/configuration/configuration_page.h"
@@ -22,7 +22,7 @@ class LintedTest : public QObject {
 
     static std::string folder() { return (LabWindow::labs() + QStringLiteral("/one-label-too-many")).toStdString(); }
 
-    /// As the lab gives them.
+    /// Returns the lab's nodes that have files, with their original files and flags.
     static QList<WrittenNode> nodes()
     {
         const auto machine = makeMachineHost();
@@ -59,7 +59,7 @@ class LintedTest : public QObject {
 private Q_SLOTS:
     void initTestCase() { LabWindow::useOwnSettings(); }
 
-    /// The linter is silent about what it cannot read, which must not pass for a repair.
+    /// Lint rules find nothing in an unparsable file, which must not count as a successful repair.
     void whatANodeWouldRefuseIsNoRepair()
     {
         const auto refused = [](const std::function<void(WrittenNode&)>& change) {
@@ -79,7 +79,7 @@ private Q_SLOTS:
         QCOMPARE(refused([](WrittenNode& node) { node.flags << flagsOf({"--log.level=loud"}); }), "prometheus-1:");
     }
 
-    /// Two files, each right by itself: the mistake is that they differ.
+    /// Each file is valid on its own. The error is that they differ.
     void allNodesTogether()
     {
         const auto findings = all(lint(folder(), nodes()));
@@ -88,7 +88,6 @@ private Q_SLOTS:
         QVERIFY(error != findings.end() && error->length > 0);
     }
 
-    /// Where the repair is certain it comes with the finding.
     void repairs()
     {
         auto written = nodes();
@@ -102,7 +101,7 @@ private Q_SLOTS:
         QVERIFY(mended != findings.end());
     }
 
-    /// It goes on below instead of moving all others out of sight, and what is said to it stands below all of it.
+    /// The line wraps instead of scrolling horizontally, and the note appears below its last row.
     void aLongLineInANarrowEditor()
     {
         FileEditor editor;
@@ -120,7 +119,7 @@ private Q_SLOTS:
         QVERIFY(note->geometry().bottom() <= editor.cursorRect().top());
     }
 
-    /// Four mistakes are to be found in the lab's files: the editor names none of them, but one that the student makes.
+    /// The editor reports none of the lab's four planted mistakes, but does report one that the student adds.
     void theLabsOwnMistakesAreNotNamed()
     {
         LabWindow lab;
@@ -135,7 +134,7 @@ private Q_SLOTS:
         QVERIFY(student.waitFor([&] { return isAbout(editor->findings(), "gossip port"); }));
     }
 
-    /// A click writes the repair, as one step of undo, and never where something else stands by now.
+    /// The repair is a single undo step, and is skipped if the line has changed since.
     void repairInTheEditor()
     {
         FileEditor editor;

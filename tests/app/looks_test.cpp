@@ -1,4 +1,5 @@
-// What makes a window hard to read and needs no picture to be found: texts that are cut, buttons that look like others.
+// Tests readability problems that can be detected without screenshots, such as clipped text and indistinguishable
+// icons.
 
 #include "app/sample_snapshot.h"
 #include "app/waiting.h"
@@ -33,12 +34,12 @@ private Q_SLOTS:
 
     void aTextIsAsHighAsItNeeds_data()
     {
-        QTest::addColumn<int>("levels"); // of layouts within layouts
+        QTest::addColumn<int>("levels"); // nesting depth of the layouts
         for (const int levels : {1, 3, 8})
             QTest::addRow("%d", levels) << levels;
     }
 
-    /// Also right after the window has become narrower, when it is painted for the first time.
+    /// The height must be right on the first paint after the window narrows.
     void aTextIsAsHighAsItNeeds()
     {
         QFETCH(int, levels);
@@ -63,7 +64,7 @@ private Q_SLOTS:
         QCOMPARE(label->height(), label->heightForWidth(label->width()));
     }
 
-    /// Its first size is that of a paragraph, not of a column of single words.
+    /// The initial height must assume normal wrapping, not one word per line.
     void aDialogHasNoHoles()
     {
         QDialog dialog;
@@ -82,7 +83,7 @@ private Q_SLOTS:
     void unitsStayWithTheirNumbers_data()
     {
         QTest::addColumn<QString>("text");
-        QTest::addColumn<QString>("shown"); // with _ for a space that does not break
+        QTest::addColumn<QString>("shown"); // _ stands for a non-breaking space
         const auto row = [](const char* text, const char* shown) {
             QTest::newRow(text) << QString::fromUtf8(text) << QString::fromUtf8(shown);
         };
@@ -137,7 +138,7 @@ private Q_SLOTS:
         option.initFrom(&box);
         const auto room = box.style()->subControlRect(QStyle::CC_ComboBox, &option, QStyle::SC_ComboBoxEditField, &box);
         QVERIFY2(room.width() >= box.fontMetrics().horizontalAdvance(text), qPrintable(QString::number(room.width())));
-        QVERIFY(room.right() <= box.width() - Theme::letter()); // the arrow's place
+        QVERIFY(room.right() <= box.width() - Theme::letter()); // leaves space for the arrow
     }
 
     void whatIsOffLooksOff_data()
@@ -164,7 +165,7 @@ private Q_SLOTS:
         QVERIFY(strength(QIcon::Disabled) < strength(QIcon::Normal) / 2);
     }
 
-    /// What takes something away does not look like what only starts anew.
+    /// For example, a destructive action must not look like a restart.
     void eachVerbHasItsPicture()
     {
         std::set<Symbol> seen;
@@ -173,9 +174,9 @@ private Q_SLOTS:
             const bool isEveryday =
                 fault.target == Target::Node ? fault.isPlain() : fault.word == "partition" || fault.word == "heal";
             if (!isEveryday)
-                continue; // it looks like the everyday verb of its kind
+                continue; // shares the icon of the related basic fault
             const auto symbol = faultSymbol(fault.word);
-            const bool isNew = seen.insert(symbol).second || fault.word == "resume"; // which looks like "start"
+            const bool isNew = seen.insert(symbol).second || fault.word == "resume"; // shares the icon of "start"
             QVERIFY2(symbol != Symbol::Hourglass && isNew, fault.word.data());
         }
     }
@@ -189,13 +190,13 @@ private Q_SLOTS:
                 QTest::addRow("text at %g %%%s", scale * 100, isSmall ? ", small window" : "") << scale << isSmall;
     }
 
-    /// As narrow as it can be made. It has no scroll bar for what would stand beyond its edge.
+    /// Uses the pane's minimum width. The guide has no horizontal scroll bar.
     void theGuideFitsItsPane()
     {
         QFETCH(double, scale);
         QFETCH(bool, isSmall);
         Theme::instance().setTextScale(scale);
-        constexpr double narrowest = 19.3; // letters
+        constexpr double narrowest = 19.3; // in multiples of the font size
         GuidePanel panel;
         panel.resize(std::max(214, int(narrowest * Theme::letter())), 500);
         panel.setSmall(isSmall);
@@ -208,7 +209,7 @@ private Q_SLOTS:
         const auto* area = panel.findChild<QScrollArea*>();
         QVERIFY2(area->widget()->width() <= area->viewport()->width(),
             qPrintable(QStringLiteral("%1 > %2").arg(area->widget()->width()).arg(area->viewport()->width())));
-        // The way to help is in sight where the steps scroll.
+        // In a small window the Solve button stays outside the scroll area.
         int inSight = 0;
         for (const auto* solve : panel.findChildren<QWidget*>(QStringLiteral("solve")))
             inSight += solve->isVisible() && !area->isAncestorOf(solve);

@@ -1,5 +1,5 @@
-// What the window does with a lab on real sockets: published ports, the way into the simulated world, and a step that
-// begins again.
+// Tests the window with a lab on real loopback sockets: published ports, switching to the simulated world, and retrying
+// a step.
 
 #include "app/lab_window.h"
 #include "app/runs_said.h"
@@ -53,13 +53,12 @@ private Q_SLOTS:
             student.story());
         QCOMPARE(student.snapshot()->nodes.size(), std::size_t{5});
         QVERIFY2(student.reaches(QStringLiteral("predict")),
-            student.story()); // its ports are free: the first lab has let them go
+            student.story()); // the first lab has released its ports
         student.key(Qt::Key_Left, Qt::AltModifier);
         QVERIFY(!lab.window().isInLab());
         QVERIFY(!lab.window().controller().isOpen());
     }
 
-    /// Nothing hangs and nothing crashes when the window goes while its lab starts or runs.
     void theWindowCloses()
     {
         {
@@ -77,7 +76,7 @@ private Q_SLOTS:
         }
     }
 
-    /// The badge changes the world: the lab starts again there, and the finished steps keep their points.
+    /// The lab restarts in the simulated world at the same step, and the runtime badge updates.
     void theBadgeChangesTheWorld()
     {
         LabWindow lab;
@@ -88,7 +87,7 @@ private Q_SLOTS:
         lab.window().controller().solveStep();
         QVERIFY2(student.reaches(QStringLiteral("stop")), student.story());
         lab.page().rewind()->playhead().goTo(student.snapshot()->now - std::chrono::seconds{2});
-        // What cannot be done here says why, and offers the way.
+        // The action is unavailable on real sockets, so it explains why and offers to switch.
         auto* goOn = student.find<QPushButton>(QStringLiteral("goOnFromHere"));
         QVERIFY(goOn);
         QCOMPARE(goOn->property("look").toString(), QStringLiteral("unavailable"));
@@ -109,7 +108,7 @@ private Q_SLOTS:
 
     void whatIf_data() { worlds(); }
 
-    /// After a lab on real sockets the student is asked first.
+    /// On real sockets, the student must confirm first.
     void whatIf()
     {
         QFETCH(QString, runtime);
@@ -143,7 +142,7 @@ private Q_SLOTS:
 
     void aStepBeginsAsItWas_data() { worlds(); }
 
-    /// And the teacher sees the points of the finished steps all the time.
+    /// The points that the teacher sees must not drop during the retry.
     void aStepBeginsAsItWas()
     {
         QFETCH(QString, runtime);
@@ -188,7 +187,7 @@ private Q_SLOTS:
                 stateOf("alertmanager-1") == lab::NodeState::Running;
         };
         stop();
-        controller.setPaused(true); // whoever stops to think goes on with a click
+        controller.setPaused(true); // retrying must also resume a paused lab
         controller.tryStepAgain();
         QVERIFY2(student.waitFor(isBack), student.story());
         QVERIFY(!hasLostPoints);

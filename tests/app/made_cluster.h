@@ -1,6 +1,6 @@
 #pragma once
 
-// Clusters of any size as snapshots, for the picture.
+// Builds synthetic cluster snapshots of any size, for tests of the topology view.
 
 #include "app/sample_snapshot.h"
 
@@ -9,15 +9,16 @@
 
 namespace halab::test {
 
+/// The numbers of nodes, machines and zones that makeClusterSnapshot() generates.
 struct ClusterSize {
     int prometheus = 2, alertmanagers = 2, targets = 1;
-    int machines = 0, zones = 0; ///< servers are dealt out to the machines, and those to the zones
+    int machines = 0, zones = 0; ///< servers are assigned round-robin to machines, and machines to zones
     int jobs = 1, receivers = 1, stores = 0;
-    bool hasPlacedTargets = false; ///< each on a machine of its own
-    std::string prefix = {}; ///< of every name
+    bool hasPlacedTargets = false; ///< if true, each target gets its own machine
+    std::string prefix = {}; ///< prepended to every node, machine and zone name
 };
 
-/// Everybody talks to everybody it can, and an alert is firing.
+/// Returns a fully connected, running cluster in which every Prometheus has one firing alert.
 inline lab::Snapshot madeCluster(const ClusterSize& size)
 {
     using lab::LinkLayer;
@@ -77,6 +78,7 @@ inline lab::NodeView& nodeOf(lab::Snapshot& cluster, const std::string& name)
     return *std::ranges::find(cluster.nodes, name, &lab::NodeView::name);
 }
 
+/// Marks all links between the two nodes as cut, in both directions.
 inline void cutLinks(lab::Snapshot& cluster, const std::string& one, const std::string& other)
 {
     for (auto& link : cluster.links)
@@ -86,7 +88,7 @@ inline void cutLinks(lab::Snapshot& cluster, const std::string& one, const std::
         }
 }
 
-/// Switches a zone off, or cuts it off.
+/// Powers off the zone at index `zone` if `isOff`; otherwise cuts its links to the rest of the cluster.
 inline void loseZone(lab::Snapshot& cluster, std::size_t zone, bool isOff)
 {
     auto& lost = cluster.site.zones[zone];

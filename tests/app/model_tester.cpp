@@ -28,6 +28,7 @@ void attachTester(QAbstractItemModel* model)
     new QAbstractItemModelTester(model, model);
 }
 
+/// Event filter that attaches model testers whenever an item view is shown.
 class ShownViewFilter : public QObject {
 public:
     using QObject::QObject;

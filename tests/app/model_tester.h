@@ -1,5 +1,7 @@
 #pragma once
 
+// Checks the item models used in GUI tests against Qt's model contract.
+
 class QCoreApplication;
 
 namespace halab::test {

@@ -1,4 +1,4 @@
-// Back, Forward and reload in a browser's tab: where they lead, and that they lose no work.
+// Tests Back, Forward and reload in a browser tab: where they lead, and that no work is lost.
 
 #include "app/browser_tab.h"
 #include "app/foreign_lab.h"
@@ -189,7 +189,7 @@ private Q_SLOTS:
         QCOMPARE(tab.history(), "(), [lab=lose-one-prometheus]");
     }
 
-    /// Also from the list, and where there is no finished step to continue after.
+    /// Edits are restored even without a finished step, and also when the lab is reopened from the list.
     void editsOfTheFirstStepWait()
     {
         BrowserTab tab("lab=half-a-reload");
@@ -214,7 +214,7 @@ private Q_SLOTS:
         QCOMPARE(toJson(SavedRuns::load("lose-one-prometheus").value_or(lab::SavedRun())), stored);
         tab.window().controller().skipStep();
         QVERIFY(tab.student().waitFor([&] { return tab.student().snapshot()->guide.currentStep > 1; }));
-        QCOMPARE(tab.notice(), ""); // it was about step 2
+        QCOMPARE(tab.notice(), ""); // the notice applied only to step 2
         tab.window().openLab("silence-sync", {});
         tab.window().labs().openNext();
         QCOMPARE(tab.window().controller().options().resume.steps.size(), 2U);
@@ -230,7 +230,8 @@ private Q_SLOTS:
         std::ranges::generate(noise, [&] { return char(random.generate()); });
         const auto done = [](const ConfigurationPage::BroughtBack&) {};
         const QCborMap flags{{"flags", QCborArray{QCborValue(QCborArray{"cluster.label", QString(noise.toBase64())})}}};
-        configuration(tab)->bringBack({{"alertmanager-1", flags}}, done); // no editor has to lay it out
+        // bypasses the editor, which would have to lay out the text
+        configuration(tab)->bringBack({{"alertmanager-1", flags}}, done);
         QVERIFY(tab.student().waitFor([&] { return tab.window().labs().hasWork(); }));
         tab.go(-1);
         QCOMPARE(tab.history(), "(), [lab=half-a-reload]");
@@ -256,7 +257,7 @@ private Q_SLOTS:
         QVERIFY(tab.student().waitFor([&] { return tab.student().snapshot()->nodes.size() > nodes.size(); }));
         tab.student().rest();
 
-        QVERIFY(!tab.reload()); // it might be the end of the tab
+        QVERIFY(!tab.reload()); // needs confirmation, because the tab might be closing
         QVERIFY(tab.says("Your cluster is back"));
         QCOMPARE(tab.student().snapshot()->nodes.size(), nodes.size() + 1);
         QVERIFY2(fileOf(tab, node).endsWith("sent and broken: [ typed"), qPrintable(fileOf(tab, node)));
@@ -314,6 +315,7 @@ private:
 
     static ConfigurationPage* configuration(BrowserTab& tab) { return tab.lab().page().inspector()->configuration(); }
 
+    /// Opens the node's configuration page and returns the editor's text.
     static QString fileOf(BrowserTab& tab, const QString& node)
     {
         tab.lab().page().select(node);

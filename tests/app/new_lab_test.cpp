@@ -1,4 +1,4 @@
-// A teacher on the command line: halab new, halab lint, and the examples of docs/labs.md.
+// Tests the commands for lab authors (`halab new` and `halab lint`) and the examples in docs/labs.md.
 
 #include "app/waiting.h"
 #include "support/real_time.h"
@@ -16,6 +16,7 @@ class NewLabTest : public QObject {
     Q_OBJECT
 
     struct Ran {
+        /// -1 if the process did not exit normally.
         int code = -1;
         QString out, err;
         QByteArray all;
@@ -92,7 +93,7 @@ private Q_SLOTS:
     {
         write("config/halab/halab.conf", "[General]\nownLabsFolder=" + m_folder->filePath("chosen") + "\n");
         QCOMPARE(halab({"new", "mine"}).code, 0);
-        QVERIFY(QDir(m_folder->filePath("chosen")).rename("mine", "ghost")); // as one of the course is called
+        QVERIFY(QDir(m_folder->filePath("chosen")).rename("mine", "ghost")); // the name of a built-in lab
         QVERIFY(halab({"labs"}).out.contains(QRegularExpression("\nown.ghost +Mine\n")));
         QVERIFY(halab({"grade", "own.ghost", "--runtime=simulated"}).out.contains(" mine (simulated"));
     }
@@ -211,7 +212,7 @@ private Q_SLOTS:
         }
     }
 
-    /// The loader says which there are.
+    /// The list of kinds comes from the loader's error message.
     void theManualNamesEachKindOfStep()
     {
         QCOMPARE(halab({"new", "./a"}).code, 0);

@@ -1,5 +1,5 @@
-// There is one count of notifications: every number on a card is that of the trace, and the receiver's page says what
-// its own numbers count.
+// Tests that notification counts are consistent: node cards agree with the trace, and the receiver's page states what
+// its numbers count.
 
 #include "app/played_lab.h"
 #include "app/sample_snapshot.h"

@@ -1,4 +1,5 @@
-// A lab from elsewhere says what it starts before it does, and its nodes leave it only where the student agrees.
+// Tests the consent dialog for external labs. It lists what the lab will start, and nodes may connect outside the lab
+// only if the student agrees.
 
 #include "app/lab_window.h"
 #include "gui/shell/opening_dialog.h"
@@ -17,7 +18,7 @@ using test::Student;
 class OpeningTest : public QObject {
     Q_OBJECT
 
-    /// A lab in a folder of its own, whose Alertmanager would send to `url`.
+    /// A lab in a temporary folder whose Alertmanager has a webhook with the given URL.
     struct Folder {
         explicit Folder(const QByteArray& url)
         {
@@ -94,7 +95,7 @@ private Q_SLOTS:
         asked->reject();
         QVERIFY(!lab.window().isInLab());
         QTRY_VERIFY_WITH_TIMEOUT(!question(lab), test::patience);
-        lab.window().openFolder(folder.folder.path(), {}); // a refusal is not remembered
+        lab.window().openFolder(folder.folder.path(), {}); // a rejection is not remembered
         QVERIFY(question(lab));
         question(lab)->findChild<QPushButton*>(QStringLiteral("open"))->click();
         QVERIFY(lab.window().isInLab());

@@ -1,5 +1,5 @@
-// What the commands leave behind: output that could not be written, reports, exit codes with their sentence, and no
-// folder in /tmp.
+// Tests the results of CLI commands: handling of write errors, report files, exit codes with their messages, and
+// cleanup of temporary folders.
 
 #include "app/waiting.h"
 #include "common/report_file.h"
@@ -22,6 +22,7 @@ class OutputsTest : public QObject {
     struct Ran {
         int code = -1;
         QString out, err;
+        /// Returns the exit code and output, for use as a failure message.
         const char* story()
         {
             text = QStringLiteral("exit %1\n%2\n%3").arg(code).arg(out, err).toUtf8();
@@ -49,7 +50,7 @@ steps:
 )");
     }
 
-    /// Nobody may take a lost answer for a good one.
+    /// Lost output must not look like success.
     void aFullDisk_data()
     {
         QTest::addColumn<QString>("command");
@@ -71,7 +72,7 @@ steps:
         QCOMPARE(good.code, 0);
     }
 
-    /// A line a lab in teaching order, as scripts read it; a terminal gets the chapters, too.
+    /// Prints one lab per line in course order, for scripts. A terminal also gets chapter headings.
     void theListOfLabs()
     {
         auto piped = shell(QStringLiteral("$HALAB labs | cat"));
@@ -91,7 +92,7 @@ steps:
         QCOMPARE(leftovers(), QStringList());
     }
 
-    /// The old report stays until the new one is whole.
+    /// The old report is kept until the new one is complete.
     void aReport()
     {
         const QByteArray old = "<old/>\n";
@@ -156,7 +157,7 @@ steps:
         QCOMPARE(read(QStringLiteral("rights.xml")), QByteArray("b"));
     }
 
-    /// Each exit code that is not 0 has its sentence on standard error.
+    /// Every non-zero exit code comes with a message on stderr.
     void exitCodes_data()
     {
         QTest::addColumn<QString>("command");
@@ -194,7 +195,7 @@ steps:
         QVERIFY2(ran.code == code && ran.err.contains(says), ran.story());
     }
 
-    /// A lab's disks are in a folder for temporary files. It goes when the lab ends, however that comes.
+    /// The nodes' disks are in a temporary folder, which must be removed when the lab ends.
     void endings_data()
     {
         QTest::addColumn<QString>("program");
@@ -217,7 +218,7 @@ steps:
         QCOMPARE(leftovers(), QStringList());
     }
 
-    /// Nothing is done by whoever is killed: the next one cleans up, but not what is in use.
+    /// A killed process cannot clean up. The next run removes its folder, but not folders that are in use.
     void orphans()
     {
         auto killed = start(QStringLiteral("halab run silence-sync"));
@@ -250,6 +251,7 @@ private:
         return all;
     }
 
+    /// Runs `command` with /bin/sh and waits for it. $HALAB is the path of the program.
     Ran shell(const QString& command)
     {
         QProcess program;
@@ -261,6 +263,7 @@ private:
             QString::fromUtf8(program.readAllStandardOutput()), QString::fromUtf8(program.readAllStandardError())};
     }
 
+    /// Starts `command`, whose first word is a program in HALAB_BIN_DIR, without waiting.
     std::unique_ptr<QProcess> start(const QString& command)
     {
         auto program = std::make_unique<QProcess>();

@@ -1,6 +1,6 @@
 #pragma once
 
-// Files as people have them, in a folder for a test.
+// Sample deployment files for tests that open a user's own cluster.
 
 #include <QDir>
 #include <QFile>
@@ -9,6 +9,7 @@
 
 namespace halab::test {
 
+/// A temporary folder for configuration files. The write functions return the path of the main file written.
 class OwnFolder {
 public:
     QString write(const QString& name, const QByteArray& text) const
@@ -27,7 +28,7 @@ public:
         return file.open(QIODevice::ReadOnly) ? file.readAll() : QByteArray();
     }
 
-    /// Of somebody who tells a chat, which does not exist here.
+    /// Writes an alertmanager.yml with a Slack receiver, which does not exist in the lab.
     QString writeAlertmanager() const
     {
         return write(QStringLiteral("alertmanager.yml"), R"(route:
@@ -43,7 +44,8 @@ receivers:
 )");
     }
 
-    /// Two of each, where both Prometheus servers leave out the second Alertmanager.
+    /// Writes a Compose project with two Prometheus servers and two Alertmanagers. Both servers omit the second
+    /// Alertmanager.
     QString writeCompose() const
     {
         writeAlertmanager();

@@ -1,5 +1,4 @@
-// A cluster of one's own while it runs: nodes come and go, what the linter finds is shown and mended, and all of it is
-// saved.
+// Tests a running custom cluster: adding and removing nodes, showing and repairing lint findings, and saving.
 
 #include "app/lab_window.h"
 #include "app/own_cluster_files.h"
@@ -27,7 +26,7 @@ using test::Student;
 class OwnClusterTest : public QObject {
     Q_OBJECT
 
-    /// An Alertmanager waits 10 s of the lab until it is ready; nobody has to watch that.
+    /// Opens the cluster at high speed, because an Alertmanager needs 10 s of lab time to become ready.
     static void open(LabWindow& lab, const ClusterStart& start)
     {
         constexpr double fast = 20;
@@ -57,7 +56,7 @@ class OwnClusterTest : public QObject {
         });
     }
 
-    /// By the mouse, from the middle of a widget or from `start` to a place of the screen.
+    /// Drags with the mouse from `start` (default: the widget's center) to `to`. Both are screen coordinates.
     static void drag(QWidget& widget, const QPoint& to, const std::optional<QPoint>& start = {})
     {
         const auto send = [&](QEvent::Type type, const QPoint& at, Qt::MouseButtons buttons) {
@@ -84,7 +83,7 @@ private Q_SLOTS:
     void init() { QSettings().clear(); }
     void cleanup() { Theme::instance().setTextScale(1); }
 
-    /// Nothing of the guide is there, and a node joins by a click.
+    /// Also verifies that a custom cluster shows no guide.
     void aNodeJoinsAndLeaves()
     {
         LabWindow lab;
@@ -108,7 +107,7 @@ private Q_SLOTS:
         QVERIFY2(student.waitFor([&] { return runs(student, "alertmanager-3"); }), student.story());
     }
 
-    /// By menus and by the mouse; the header and the findings follow, and Undo takes each change back.
+    /// Uses menus and dragging. The header and the findings update, and Undo reverts each change.
     void machinesAndZonesAreDesigned()
     {
         LabWindow lab;
@@ -165,7 +164,7 @@ private Q_SLOTS:
         QVERIFY(isOn("machine-1"));
     }
 
-    /// The files say one machine; after a second one has half of the servers, that is no finding any more.
+    /// The files describe one machine. Moving half of the servers to a second one clears that finding.
     void findingsOfOwnFilesFollowTheDesign()
     {
         const OwnFolder folder;
@@ -204,7 +203,7 @@ private Q_SLOTS:
             const auto before = running();
             auto* tile = student.find(QStringLiteral("add:") + QString::fromUtf8(info.word));
             if (!tile)
-                continue; // of the kinds that a lab alone has
+                continue; // this kind is available only in labs
             ++dragged;
             drag(*tile, lab.page().topology()->mapToGlobal(QPoint(100, 100)));
             QVERIFY2(student.waitFor([&] { return running() > before; }), student.story());
@@ -212,7 +211,7 @@ private Q_SLOTS:
         QCOMPARE(dragged, 4);
     }
 
-    /// By keyboard: Insert, Enter; the menu key, its last line.
+    /// Insert and Enter add a node. The last item of its context menu removes it.
     void byKeyboard()
     {
         LabWindow lab;
@@ -233,7 +232,7 @@ private Q_SLOTS:
         QVERIFY2(student.waitFor([&] { return !has(student, "alertmanager-2"); }), student.story());
     }
 
-    /// What both servers leave out is seen in the picture, and mended in the running copy alone.
+    /// The repair adds the missing alert link to the topology view, and leaves the user's file unchanged.
     void aFindingIsMended()
     {
         const OwnFolder folder;
@@ -264,7 +263,7 @@ private Q_SLOTS:
         QCOMPARE(OwnFolder::read(configuration), before);
     }
 
-    /// A configuration alone does not say how its server is started.
+    /// A configuration file alone does not contain the server's flags.
     void whatWasNotCheckedIsSaid()
     {
         const OwnFolder folder;
@@ -285,7 +284,7 @@ private Q_SLOTS:
         lab.pictures(QStringLiteral("cluster-not-checked"));
     }
 
-    /// Saved, it is a lab that any editor can read, and opens as it was when it was saved.
+    /// The cluster is saved as a plain-text lab and reopens with the same nodes.
     void itIsSavedAndExported()
     {
         const OwnFolder folder;
@@ -296,7 +295,7 @@ private Q_SLOTS:
         QVERIFY2(student.waitFor([&] { return runs(student, "alertmanager-1"); }), student.story());
         student.click(student.find(QStringLiteral("add:alertmanager")));
         QVERIFY2(student.waitFor([&] { return runs(student, "alertmanager-2"); }), student.story());
-        lab.window().goHome(); // what was changed is not lost unasked
+        lab.window().goHome(); // unsaved changes need confirmation
         QVERIFY(student.waitFor([] { return QApplication::activeModalWidget() != nullptr; }));
         test::saveScreenshot(*QApplication::activeModalWidget(), QStringLiteral("cluster-unsaved"));
         QApplication::activeModalWidget()->findChild<QPushButton*>(QStringLiteral("no"))->click();

@@ -1,4 +1,4 @@
-// A teacher's own labs in the window: on the start page, in the plan, and added from elsewhere.
+// Tests a teacher's custom labs in the window: on the start page, in the day plan, and imported from another folder.
 
 #include "app/course_folder.h"
 #include "common/new_lab.h"
@@ -78,7 +78,7 @@ private Q_SLOTS:
         hasDone("lose-one-prometheus", 80);
         LabWindow lab({1440, 900}, m_course->path());
         Student student(lab.window());
-        writeLab(own("silence-sync")); // with the id of one of ours, while the window is open
+        writeLab(own("silence-sync")); // has the ID of a built-in lab, and appears while the window is open
         writeLab(own("zebra"));
         QVERIFY(student.waitFor([&] { return student.find("lab:own.zebra") != nullptr; }));
         student.click(student.find("lab:own.silence-sync"));
@@ -109,7 +109,7 @@ private Q_SLOTS:
         QVERIFY(student.waitFor([&] { return student.find("lab:own.silence-sync") != nullptr; }));
         QVERIFY(student.find("lab:own.zebra") == nullptr && student.find("lab:silence-sync") == nullptr);
         student.click(student.find("lab:own.silence-sync"));
-        QVERIFY2(student.hurriesTo("why"), student.story()); // nobody has stopped the app this time
+        QVERIFY2(student.hurriesTo("why"), student.story()); // resumed, without stopping the app again
     }
 
     void itsEndNamesItsOwnPassMark()
@@ -169,7 +169,7 @@ private Q_SLOTS:
         QCOMPARE(labs.list().find("hers")->folder, own("hers"));
         QVERIFY(SavedRuns::load("own.hers"));
 
-        // Another version, which names an address outside.
+        // A second version, which uses an external address.
         change(elsewhere + "/alertmanager.yml", "http://webhook:8080/", "http://pager.example.org/");
         lab.window().goHome();
         labs.openFolder(elsewhere, {});

@@ -1,4 +1,4 @@
-// halab pack, and what the window makes of a pack. The page is a stand-in here: tests/web has the real one.
+// Tests `halab pack`, and how the window displays a course pack. Uses a fake web page; tests/web covers the real one.
 
 #include "app/lab_window.h"
 #include "common/course_pack.h"
@@ -94,9 +94,9 @@ private Q_SLOTS:
         const auto& labs = chapters.first().labs;
         QCOMPARE(labs.size(), 3);
         QCOMPARE(labs[0].id + " " + labs[2].id, "ghost page-twice");
-        QCOMPARE(labs[2].mark(), "3"); // a challenge counts like the others
+        QCOMPARE(labs[2].mark(), "3"); // a challenge is numbered like the other labs
         lab.picture("pack-start");
-        lab.open(QFileInfo(labs[1].folder).fileName()); // without a question
+        lab.open(QFileInfo(labs[1].folder).fileName()); // opens without a consent dialog
         QCOMPARE(test::Student(lab.window()).step(), "stop");
     }
 
@@ -240,7 +240,7 @@ private Q_SLOTS:
         QTEST(record.status + " " + QString::number(record.score), "expected");
     }
 
-    /// The most labs, all unfinished, with answers that do not compress.
+    /// Worst case: the maximum number of labs, all unfinished, with incompressible answers.
     void pointsAlwaysFitAndComeBack()
     {
         QRandomGenerator random(1);

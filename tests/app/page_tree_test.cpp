@@ -1,4 +1,5 @@
-// What a screen reader finds in a browser, as data: the windows as elements, and what is done to these.
+// Tests the accessibility tree that the web build exposes to screen readers: how widgets become ARIA elements, and how
+// actions on elements reach the widgets.
 
 #include "app/lab_window.h"
 #include "gui/kit/widgets/button_accessible.h"
@@ -28,9 +29,10 @@ using namespace halab::app;
 namespace page_tree_test {
 
 using Elements = std::vector<PageElement>;
+/// Adds the widgets of one test case to a window.
 using Maker = std::function<void(QWidget&)>;
 
-/// role "name" (children), one after the other.
+/// Formats the elements as a comma-separated list of `role 'name' (children)`.
 QString written(const Elements& elements)
 {
     QStringList out;
@@ -50,7 +52,8 @@ Elements flat(const Elements& elements)
     return all;
 }
 
-/// The first one of this role whose name begins so; without an id if there is none.
+/// Returns the first element with `role` whose name starts with `name`, or an element with an empty ID if there is
+/// none.
 PageElement element(const QString& role, const QString& name = {})
 {
     for (const auto& one : flat(readPageTree().windows))
@@ -88,7 +91,7 @@ Maker question(bool wantsAll)
     };
 }
 
-/// Each control has a name, and each id is there once.
+/// Verifies that every control is in the tree with a name, that IDs are unique, and that the focused element exists.
 void verifyWhole()
 {
     static const QStringList mayBeUnnamed{
@@ -102,7 +105,7 @@ void verifyWhole()
         ids << one.id;
     }
     QVERIFY(ids.contains(tree.focus));
-    // What Tab or a mouse can use is not left out for want of a name.
+    // No focusable control may be omitted because it lacks a name.
     for (auto* widget : QApplication::allWidgets()) {
         const bool isControl = qobject_cast<QAbstractButton*>(widget) || qobject_cast<QComboBox*>(widget) ||
             qobject_cast<QAbstractSlider*>(widget);

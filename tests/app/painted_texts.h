@@ -1,7 +1,7 @@
 #pragma once
 
-// Reads what a window paints, letter by letter: a word that goes on in the next line, and a text that ends at an edge.
-// It knows nothing of the widgets, so it finds these in painted pictures as well as in labels.
+// Intercepts the text that a window paints, to find words split across lines and text clipped at an edge. It works at
+// the paint level, so it covers custom-drawn views as well as labels.
 
 #include "app/clipped.h"
 
@@ -21,13 +21,14 @@
 
 namespace halab::test {
 
-/// A piece of a line, where it stands in the window.
+/// A run of text on one line, with its geometry in window coordinates.
 struct PaintedText {
     QString text;
     QRectF place;
-    QRectF room; ///< what the painter lets through, of drawText() the box that it was given
+    QRectF room; ///< the painter's clip area (for drawText(), its target rectangle), or `bounds` if there is none
 };
 
+/// A paint engine that records text and discards all other drawing.
 class TextSpy final : public QPaintEngine {
 public:
     TextSpy()
@@ -65,7 +66,7 @@ public:
     }
 };
 
-/// As large as a window, and with its letters.
+/// A paint device with the size and DPI of a window. Render the window into it to collect its painted text.
 class SpiedWindow final : public QPaintDevice {
 public:
     explicit SpiedWindow(const QWidget& window)
@@ -106,7 +107,7 @@ private:
     mutable TextSpy m_spy;
 };
 
-/// All words that the window's widgets were given, whole.
+/// Returns the full texts of all visible widgets under `root`, both raw and with HTML removed, separated by newlines.
 inline QString givenTexts(const QWidget& root)
 {
     QString out;
@@ -120,7 +121,8 @@ inline QString givenTexts(const QWidget& root)
     return out;
 }
 
-/// "Benachrichtigun|g": where the second goes on a line lower with the first one's last word; else empty.
+/// Returns the word that is split between `first` and `second` on the next line, e.g. "Benachrichtigun|g", or an empty
+/// string. The joined word must occur in `fullTexts`.
 inline QString brokenWord(const PaintedText& first, const PaintedText& second, const QString& given)
 {
     const double high = first.place.height(), below = second.place.top() - first.place.top();
@@ -135,8 +137,8 @@ inline QString brokenWord(const PaintedText& first, const PaintedText& second, c
     return areLetters && given.contains(begin + end) ? begin + u'|' + end : QString();
 }
 
-/// What stands where people type or scroll to the side: a long text can be moved there. Heads of narrow columns are
-/// still cut, and left out.
+/// Returns the texts that may be clipped: those in input fields and horizontally scrolling editors, and table headers,
+/// which narrow columns still cut off.
 inline QString movableTexts(const QWidget& root)
 {
     QString out;
@@ -151,14 +153,14 @@ inline QString movableTexts(const QWidget& root)
     return out;
 }
 
-/// A line for each word that breaks, and for each text of which letters are missing at a side.
+/// Returns a description of each word that is split across lines and each text that is clipped horizontally.
 inline QStringList badlyPainted(QWidget& root)
 {
     SpiedWindow spied(root);
     root.render(&spied);
     QStringList bad;
     const auto given = givenTexts(root), movable = movableTexts(root);
-    constexpr double edge = 5; // less than a letter
+    constexpr double edge = 5; // pixels; less than one character
     const PaintedText* before = nullptr;
     for (const auto& one : spied.texts()) {
         const bool isCut = one.place.right() > one.room.right() + edge || one.place.left() < one.room.left() - edge;

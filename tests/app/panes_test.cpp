@@ -1,4 +1,4 @@
-// Where the panes stand, and what folds: the guide, the picture and the inspector above the history.
+// Tests the layout, folding and resizing of the lab page's panes: guide, topology view, inspector and history.
 
 #include "app/lab_window.h"
 #include "gui/views/events/events_panel.h"
@@ -28,7 +28,7 @@ private Q_SLOTS:
     void initTestCase() { LabWindow::useOwnSettings(); }
     void init() { QSettings().clear(); }
 
-    /// The history is as wide as picture and inspector, the guide as high as the page.
+    /// The history spans the topology view and the inspector. The guide takes the full height.
     void theyStandWhereTheyBelong()
     {
         LabWindow lab;
@@ -59,7 +59,7 @@ private Q_SLOTS:
         QVERIFY(history->isFolded());
         QVERIFY(!lab.page().events()->isVisible());
         QVERIFY(student.waitFor([&] { return history->height() < open / 2; }));
-        QVERIFY(tab->isVisible()); // it leads back
+        QVERIFY(tab->isVisible()); // needed to unfold it again
         lab.pictures(QStringLiteral("panes-history-folded"));
         doubleClick(tab);
         QVERIFY(!history->isFolded());
@@ -69,7 +69,7 @@ private Q_SLOTS:
         student.click(tab);
         QVERIFY(!history->isFolded());
         student.click(student.find(QStringLiteral("foldHistory")));
-        student.key(Qt::Key_F, Qt::ControlModifier); // who filters the events wants to see them
+        student.key(Qt::Key_F, Qt::ControlModifier); // filtering the events unfolds the history
         QVERIFY(lab.page().events()->isVisible() && lab.page().events()->filterField()->hasFocus());
     }
 
@@ -88,11 +88,11 @@ private Q_SLOTS:
         lab.window().openLab(QStringLiteral("silence-sync"), QStringLiteral("classroom"));
         QCOMPARE(lab.page().guide()->width(), guide);
         QCOMPARE(lab.page().history()->height(), history);
-        QVERIFY(guide > 390); // 316 at first
+        QVERIFY(guide > 390); // the default is 316
     }
 
 private:
-    /// As a mouse does it: the second press comes as a double click.
+    /// Sends a click followed by a double-click event, as a real mouse does.
     static void doubleClick(QWidget* widget)
     {
         QVERIFY(widget && widget->isVisible());
@@ -100,7 +100,7 @@ private:
         QTest::mouseDClick(widget, Qt::LeftButton);
     }
 
-    /// The border of `pane` that its splitter moves.
+    /// Drags the first handle of the splitter that contains `pane`.
     static void drag(QWidget* pane, QPoint by)
     {
         QSplitter* splitter = nullptr;

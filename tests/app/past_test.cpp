@@ -1,4 +1,4 @@
-// The past of a real run in the real window: the exercise is played by its own solution, then the student looks back.
+// Tests rewinding in the real window: an exercise is solved automatically, and then its past is inspected.
 
 #include "app/lab_window.h"
 #include "gui/kit/widgets/card_list.h"
@@ -34,7 +34,7 @@ private Q_SLOTS:
         m_student = std::make_unique<Student>(m_lab->window());
         m_lab->open(QStringLiteral("lose-one-prometheus"));
         QVERIFY2(m_student->getsSolvedUpTo(QStringLiteral("back")), m_student->story());
-        // The message has come, and the second Alertmanager has found that it need not send.
+        // The notification has arrived, and the second Alertmanager has decided not to send.
         QVERIFY(find(kind::decision, "alertmanager-2"));
     }
 
@@ -61,10 +61,10 @@ private Q_SLOTS:
         QVERIFY(!rewind().isLive());
         const auto* live = m_student->find<QPushButton>(QStringLiteral("backToLive"));
         QVERIFY(live);
-        // The guide goes on.
+        // The lab and the guide keep running.
         QCOMPARE(m_lab->page().guide()->isVisible(), true);
         QVERIFY(m_student->snapshot()->now > rewind().playhead().moment());
-        // Nothing can be done to a node.
+        // Node actions are disabled.
         const QPushButton* stop = nullptr;
         QVERIFY(m_student->waitFor(
             [&] { return (stop = m_student->find<QPushButton>(QStringLiteral("verb:Stop"))) != nullptr; }));
@@ -107,7 +107,7 @@ private Q_SLOTS:
                     return row;
             return -1;
         };
-        // From the table to the lanes and the inspector.
+        // A selection in the table reaches the other views.
         const auto row = table->model()->index(rowOf(decision), EventModel::Detail);
         QVERIFY(row.isValid());
         table->scrollTo(row);
@@ -117,15 +117,15 @@ private Q_SLOTS:
         QCOMPARE(m_lab->page().inspector()->tabs()->current(), QStringLiteral("groups"));
         QCOMPARE(m_lab->page().topology()->selected(), QStringLiteral("alertmanager-2"));
 
-        // From the lanes to the table.
+        // A selection in the sequence view reaches the table.
         m_lab->page().history()->showPage(QStringLiteral("sequence"));
         auto* lanes = m_lab->page().rewind()->sequence()->view();
-        rewind().playhead().goTo(find(kind::notificationSend, "alertmanager-1")->at); // it may be just out of sight
+        rewind().playhead().goTo(find(kind::notificationSend, "alertmanager-1")->at); // it may be just outside the view
         QVERIFY(m_student->waitFor([&] { return placed(kind::notificationSend) != nullptr; }));
         const auto* sent = placed(kind::notificationSend);
         const auto message = sent->item->event;
         QCOMPARE(sent->item->last, find(kind::notificationReceived, "webhook")->id);
-        // Near its end: the log entry that follows close behind goes elsewhere.
+        // Click near the arrow's end, where it has diverged from the arrow of the log entry that follows.
         const auto end = sent->line.pointAt(0.9) + lanes->boxOf(*sent).topLeft() - sent->box.topLeft();
         QTest::mouseClick(lanes->viewport(), Qt::LeftButton, {}, end.toPoint());
         QCOMPARE(rewind().playhead().chosenEvent(), message);
@@ -178,7 +178,7 @@ private:
         return nullptr;
     }
 
-    /// As the picture's twin tells it.
+    /// Returns the node's state as shown in the node table.
     QString stateOf(const char* node) const
     {
         const auto* model = m_lab->page().table()->model();

@@ -1,5 +1,5 @@
-// On a phone, upright or turned, and on a laptop with a zoomed browser: a lab that stands still says so on every tab,
-// and the title and the editor's buttons are in sight.
+// Tests small screens (a phone in portrait and landscape, and a zoomed browser): a pause is indicated on every tab, and
+// the title and the editor's buttons stay visible.
 
 #include "app/clipped.h"
 #include "app/lab_window.h"
@@ -62,7 +62,7 @@ class PhoneTest : public QObject {
         return title->width() >= title->fontMetrics().horizontalAdvance(title->text());
     }
 
-    /// The one button that lets the lab go on, of the picture or of the bar.
+    /// Returns the visible Resume button, of the pause bar or the topology view, or nullptr.
     QWidget* goOn() const
     {
         auto* ofPicture = m_student->find(QStringLiteral("goOn"));
@@ -70,7 +70,8 @@ class PhoneTest : public QObject {
         return ofBar ? ofBar : ofPicture;
     }
 
-    /// On each tab, and on each page of the node.
+    /// Verifies that the Resume button and a message containing `expectedText` are visible on every tab and inspector
+    /// page.
     void isSaidEverywhere(const QString& words)
     {
         const auto isSaid = [&](const QString& where) {
@@ -170,7 +171,7 @@ private Q_SLOTS:
         QCOMPARE(test::clipped(m_lab->window()), QStringList());
     }
 
-    /// For the guide's reader, for the student who has asked for it, and what a node refuses.
+    /// Also verifies that the message for a rejected command is visible.
     void otherPausesAreSaid()
     {
         show({390, 844}, QStringLiteral("en"), false);
@@ -215,7 +216,7 @@ private Q_SLOTS:
             QVERIFY(label->isHidden() || label->text() != dialog.windowTitle());
         fitInto(dialog, {4, 40, 382, 800});
         const int before = dialog.height();
-        dialog.accept(); // which says what is missing
+        dialog.accept(); // adds a validation message
         fitInto(dialog, {4, 40, 382, 800});
         QVERIFY(dialog.height() > before);
         const auto* buttons = dialog.findChild<QDialogButtonBox*>();
@@ -232,7 +233,7 @@ private Q_SLOTS:
         QTRY_VERIFY(question->width() <= 382);
     }
 
-    /// The last step of the first exercise is the student's to do, however long she reads the one before.
+    /// The last step of the first exercise must wait for the student, however long they read the previous one.
     void theLastStepWaits()
     {
         show({390, 844}, QStringLiteral("en"), false);

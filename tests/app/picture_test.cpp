@@ -1,5 +1,5 @@
-// The picture of every exercise: no line crosses a card, no card covers another, no name is cut. And who does nothing
-// is not painted.
+// Tests the topology view of every exercise: no line crosses a card, no cards overlap, and no name is clipped. Also
+// tests that an unchanged view is not repainted.
 
 #include "app/lab_window.h"
 #include "app/sample_snapshot.h"
@@ -20,7 +20,7 @@ using test::Student;
 
 namespace {
 
-/// The cluster of a lab as it is before anything happens.
+/// Returns a snapshot of the lab's initial cluster, or nullptr if the lab cannot be loaded.
 lab::SnapshotPtr clusterOf(const QString& lab)
 {
     const auto machine = makeMachineHost();
@@ -36,10 +36,11 @@ lab::SnapshotPtr clusterOf(const QString& lab)
     return snapshot;
 }
 
-/// What is painted anew of the picture, and of what lies over it.
+/// Records the paint events of TopologyView and of the SentenceBanner above it.
 class Paints : public QObject {
 public:
     Paints() { qApp->installEventFilter(this); }
+    /// The class and object name of the widget, for each paint event.
     QStringList widgets;
 
     bool eventFilter(QObject* watched, QEvent* event) override
@@ -100,7 +101,7 @@ private Q_SLOTS:
         }
     }
 
-    /// Also those that one adds by hand.
+    /// Covers nodes that users add themselves.
     void eightNodes()
     {
         auto cluster = std::make_shared<lab::Snapshot>(*test::sampleSnapshot());
@@ -121,7 +122,7 @@ private Q_SLOTS:
         expectOrder(view, *cluster);
     }
 
-    /// Whether they run or not.
+    /// This holds whether or not the other node is running.
     void strangersHaveNoLineOfGossip()
     {
         for (const auto state : {lab::NodeState::Running, lab::NodeState::Stopped, lab::NodeState::Killed}) {
@@ -162,7 +163,7 @@ private Q_SLOTS:
         QVERIFY2(paints.widgets.isEmpty(), qPrintable(paints.widgets.join(u'\n')));
     }
 
-    /// While time stands still the lab goes on telling, and the picture has nothing to do.
+    /// A paused lab still publishes snapshots.
     void anIdlePictureIsNotPainted()
     {
         LabWindow lab;

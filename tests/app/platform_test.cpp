@@ -1,4 +1,4 @@
-// What a desktop and a browser's tab do in different ways: files that are chosen, and keys.
+// Tests what differs between the desktop and the browser: file dialogs, keyboard shortcuts, and paths in messages.
 
 #include "app/lab_window.h"
 #include "gui/kit/platform/browser_keys.h"
@@ -58,7 +58,6 @@ private Q_SLOTS:
         QCOMPARE(wordsHere("/tmp/dropped/1 halab run"), "/tmp/dropped/1 halab run");
     }
 
-    /// None of them reaches the browser instead, and no two commands get the same.
     void eachCommandHasItsKeysInABrowser()
     {
         const QList<QKeySequence> taken{Qt::CTRL | Qt::Key_N, Qt::CTRL | Qt::Key_T, Qt::CTRL | Qt::Key_W,
@@ -93,7 +92,7 @@ private Q_SLOTS:
                 .place = folder.filePath(QStringLiteral("results"))},
             [&](const QString& path) { chosen = path; });
         auto* dialog = parent.findChild<QFileDialog*>();
-        QVERIFY(dialog && dialog->isVisible()); // and this goes on meanwhile
+        QVERIFY(dialog && dialog->isVisible()); // the dialog does not block
         QVERIFY(chosen.isEmpty());
         QMetaObject::invokeMethod(dialog, "accept");
         QCOMPARE(chosen, folder.filePath(QStringLiteral("results.csv")));

@@ -1,7 +1,6 @@
 #pragma once
 
-// An exercise that the lab solves in the simulated world, without a window: its trace, and a snapshot for each second
-// and each step.
+// Test helper that solves an exercise in the simulated world, without a window.
 
 #include "exercise/snapshot.h"
 #include "host/world.h"
@@ -15,7 +14,8 @@
 
 namespace halab::test {
 
-/// `look` gets each snapshot with the events since the one before. A failure of the test in it ends the play.
+/// Solves the built-in lab `name`. Calls `onSnapshot` after each simulated second and at each new step, with the events
+/// since the previous call. Stops early if the test fails.
 inline void playLab(
     const QString& name, const std::function<void(const lab::Snapshot&, const std::vector<Event>&)>& look)
 {

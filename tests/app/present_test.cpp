@@ -1,4 +1,5 @@
-// A lab in front of a class: one press, one moment; what went before can be shown again; notes for the teacher alone.
+// Tests presenting a lab to a class: each key press shows one moment (slide), earlier moments can be revisited, and the
+// teacher has private notes.
 
 #include "app/lab_window.h"
 #include "app/sample_snapshot.h"
@@ -30,7 +31,7 @@ class PresentTest : public QObject {
 private Q_SLOTS:
     void initTestCase()
     {
-        QStandardPaths::setTestModeEnabled(true); // notes of one's own
+        QStandardPaths::setTestModeEnabled(true); // keeps saved notes out of the user's data folder
         test::LabWindow::useOwnSettings();
     }
 
@@ -59,7 +60,7 @@ private Q_SLOTS:
         QCOMPARE(firstSentence(withoutMarks(text)).rest, rest);
     }
 
-    /// What comes at once is shown one by one, and what is past keeps its picture.
+    /// Moments that arrive together are shown one at a time, and past moments keep their snapshot.
     void momentsWaitTheirTurn()
     {
         Moments moments;
@@ -97,7 +98,7 @@ private Q_SLOTS:
         QCOMPARE(LessonNotes::load({}, lab).of(moment), QStringLiteral("x"));
     }
 
-    /// A hint names nothing that only a run could tell, and is no Markdown.
+    /// A hint must contain no placeholder for values from a run, and no Markdown.
     void whatATeacherSendsIsWhole()
     {
         const auto folder = test::LabWindow::labs() + QStringLiteral("/lose-one-prometheus");
@@ -137,12 +138,12 @@ private Q_SLOTS:
 
         const auto sample = test::sampleSnapshot();
         const auto pairs = pairsOf(*sample);
-        QCOMPARE(pairs.size(), 6); // the whole, and both kinds, as nodes and as configurations
+        QCOMPARE(pairs.size(), 6); // the cluster-wide views, plus nodes and configurations for both server kinds
         const auto nodes = compareNodes(sample->nodes[0], sample->nodes[1]);
         QVERIFY(nodes.differences >= 1);
     }
 
-    /// The whole lesson from the keyboard, as a clicker would do it.
+    /// Uses the keys that a presentation remote sends.
     void aLessonFromMomentToMoment()
     {
         test::LabWindow lab;
@@ -205,10 +206,10 @@ private Q_SLOTS:
         while (projector.pair())
             press(Qt::Key_S);
 
-        // The exercise's own pause, then the news.
+        // First the exercise's scripted pause, then the event itself.
         QVERIFY2(reaches(QStringLiteral("alertmanager-1 is notifying")), qPrintable(text()));
         QVERIFY2(reaches(QStringLiteral("alertmanager-1 has notified")), qPrintable(text()));
-        // The other one's decision comes before the check is decided: a second notification could still arrive.
+        // The second Alertmanager decides before the check does, because a second notification could still arrive.
         QVERIFY2(reaches(QStringLiteral("alertmanager-2 sends nothing")), qPrintable(text()));
         QVERIFY2(reaches(QStringLiteral("Exactly one notification")), qPrintable(text()));
         QCOMPARE(presenter.moments().shown()->step, 1);
@@ -222,7 +223,7 @@ private Q_SLOTS:
 
     void coloursThatWereChosenStay_data()
     {
-        QTest::addColumn<QString>("keys"); // t: of the projector; T: with Ctrl, of the window
+        QTest::addColumn<QString>("keys"); // t toggles the projector's theme; T (Ctrl+T) toggles the window's
         QTest::addColumn<bool>("isDark");
         QTest::newRow("nothing was chosen") << "" << false;
         QTest::newRow("the projector's end with the lesson") << "t" << false;
@@ -299,7 +300,7 @@ private:
     static void picturesOf(Stage& stage, const QString& name)
     {
         const std::array looks{std::pair(Theme::Mode::Projector, "projector"), std::pair(Theme::Mode::Dark, "dark"),
-            std::pair(Theme::Mode::Light, "light")}; // which is what is chosen in the end
+            std::pair(Theme::Mode::Light, "light")}; // last, so that it remains the window's theme
         for (const auto& [mode, look] : looks) {
             Theme::instance().apply(mode);
             test::saveScreenshot(stage.projector(), name + u'-' + QLatin1String(look));

@@ -1,4 +1,5 @@
-// What the window shows, and when: a message lands before anything tells what it brought.
+// Tests that events, snapshots and API responses are held back from the views until the animation of the message that
+// caused them has arrived.
 
 #include "app/sample_snapshot.h"
 #include "gui/session/presentation.h"
@@ -16,17 +17,19 @@ class PresentationTest : public QObject {
 
     using Clock = Presentation::Clock;
 
-    /// A lab of two Alertmanagers that says what happens, and a window that looks.
+    /// Feeds synthetic events of two Alertmanagers into `presentation` on a fake clock, and records what the views
+    /// would receive.
     struct Stage {
         Presentation presentation;
         Clock::time_point now = Clock::now();
         EventId id = 0;
         std::vector<Event> batch;
-        QStringList heard; ///< "node kind", as the views got them
+        QStringList heard; ///< "<node> <kind>" of each event released to the views
         lab::SnapshotPtr shown;
         int silencesOnFirst = 0, silencesOnSecond = 0;
-        int step = 0; ///< of the guide
+        int step = 0; ///< index of the guide's current step
 
+        // Adds an event to the next batch and returns its ID.
         EventId happens(const char* node, const char* kind, EventId cause = 0, Fields fields = {})
         {
             batch.push_back({.id = ++id,
@@ -39,7 +42,7 @@ class PresentationTest : public QObject {
             return id;
         }
 
-        /// As the engine's thread publishes: the events, then how things are.
+        /// Publishes the batched events and then a snapshot, as the engine thread does.
         void publish()
         {
             presentation.addEvents(std::make_shared<const std::vector<Event>>(std::exchange(batch, {})), now);
@@ -55,6 +58,7 @@ class PresentationTest : public QObject {
             look();
         }
 
+        /// Collects everything that is due for display at `now`.
         void look()
         {
             const auto news = presentation.take(now);
@@ -74,7 +78,7 @@ class PresentationTest : public QObject {
             look();
         }
 
-        /// A silence is made on am-2 and told to am-1, all within a millisecond.
+        /// Publishes a silence that is created on am-2 and gossiped to am-1 at the same instant.
         void silenceTravels()
         {
             const auto created = happens("am-2", kind::silenceCreated);
@@ -115,7 +119,7 @@ private Q_SLOTS:
         QVERIFY2(!stage.isShownOnFirst(), "it has not arrived yet");
         QCOMPARE(stage.shown->guide.score, 0);
         QCOMPARE(stage.heard, QStringList({"am-2 silence.created", "am-2 gossip.send"}));
-        QCOMPARE(stage.glyphs(), std::size_t{1}); // the echo leaves when its sender has heard
+        QCOMPARE(stage.glyphs(), std::size_t{1}); // the echo departs only after the original has arrived
         stage.pass(way * 9 / 10);
         QVERIFY(!stage.isShownOnFirst());
         QCOMPARE(stage.glyphs(), std::size_t{1});
@@ -137,7 +141,7 @@ private Q_SLOTS:
         stage.silenceTravels();
         stage.pass(way / 4);
         stage.presentation.pause(stage.now);
-        for (int i = 0; i < 100; ++i) { // the engine goes on to say how things are
+        for (int i = 0; i < 100; ++i) { // the engine keeps publishing snapshots
             stage.pass(1s);
             stage.publish();
         }
@@ -151,7 +155,7 @@ private Q_SLOTS:
         QVERIFY(stage.isShownOnFirst());
     }
 
-    /// The lab pauses for it while a message is in the air, and one snapshot tells of both.
+    /// The lab pauses for the new step while a message is in flight, and a single snapshot covers both.
     void aStepThatHasBegunIsShownInAPause()
     {
         Stage stage;
@@ -165,7 +169,7 @@ private Q_SLOTS:
         QCOMPARE(stage.shown->guide.currentStep, 1);
     }
 
-    /// Time ran on within a moment, until something was sent.
+    /// The lab fast-forwards until a message is sent.
     void aJumpLeavesNothingOldInTheAir()
     {
         Stage stage;
@@ -182,7 +186,7 @@ private Q_SLOTS:
         QCOMPARE(stage.heard.last(), QStringLiteral("am-2 gossip.send"));
         QCOMPARE(stage.glyphs(), std::size_t{1});
         stage.pass(5s);
-        QCOMPARE(stage.glyphs(), std::size_t{1}); // what left at that moment hangs there
+        QCOMPARE(stage.glyphs(), std::size_t{1}); // the message sent at the end of the jump stays in flight
     }
 
     void whoActsInAPauseSeesWhatComesOfIt()
@@ -218,7 +222,7 @@ private Q_SLOTS:
         QCOMPARE(answered, QStringList{"1"});
         answers(2, "am-1", "silences");
         answers(3, "am-1", "silences");
-        answers(4, "am-1", "silences"); // asked again: the newest answer is enough, beside the first
+        answers(4, "am-1", "silences"); // for a repeated request, only the first and the newest response are delivered
         answers(5, "am-1", "alerts");
         stage.presentation.dropAnswer(5);
         QCOMPARE(answered, QStringList{"1"});
@@ -226,7 +230,7 @@ private Q_SLOTS:
         QCOMPARE(answered, QStringList({"1", "2", "4"}));
     }
 
-    /// Each message tells something new, faster than the eye can follow.
+    /// Every message changes state, and they arrive faster than they can be animated.
     void nothingPilesUp_data()
     {
         QTest::addColumn<double>("speed");
@@ -242,7 +246,7 @@ private Q_SLOTS:
         const char* nodes[] = {"am-1", "am-2"};
         EventId cause = 0;
         int happened = 0;
-        for (int i = 0; i < 1000; ++i) { // a chain that never ends: each answers the other
+        for (int i = 0; i < 1000; ++i) { // an endless chain in which each message causes the next
             const auto* from = nodes[i % 2];
             const auto* to = nodes[(i + 1) % 2];
             const auto sent = stage.happens(

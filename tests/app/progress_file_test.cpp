@@ -1,4 +1,4 @@
-// Progress goes to another machine as a file, and never makes a result worse.
+// Tests moving progress to another machine as a file. An import never makes a result worse.
 
 #include "app/lab_window.h"
 #include "app/own_cluster_files.h"
@@ -21,7 +21,7 @@ using test::OwnFolder;
 class ProgressFileTest : public QObject {
     Q_OBJECT
 
-    /// "80 finished", "30 begun 2": with the steps of its run. "-1 begun": it was never opened.
+    /// Parses "<score> <finished|begun> [steps in the saved run]", e.g. "30 begun 2". "-1 begun" means never opened.
     static CourseProgress::Lab labOf(const QString& text)
     {
         const auto words = text.split(u' ');
@@ -34,6 +34,7 @@ class ProgressFileTest : public QObject {
         return out;
     }
 
+    /// Deletes the window's message box and returns its text, or an empty string if there is none.
     static QString takeMessage(QWidget& window)
     {
         const std::unique_ptr<QMessageBox> box(window.findChild<QMessageBox*>());

@@ -1,4 +1,4 @@
-// A run is saved in the window, and opened, looked at, compared and reported from its file.
+// Tests saving a run as a recording, and opening, comparing and reporting on the saved file.
 
 #include "app/lab_window.h"
 #include "gui/kit/widgets/card_list.h"
@@ -38,7 +38,7 @@ private Q_SLOTS:
         m_student = std::make_unique<Student>(m_lab->window());
         m_lab->open(QStringLiteral("lose-one-prometheus"));
         QVERIFY2(m_student->getsSolvedUpTo(QStringLiteral("finished")), m_student->story());
-        m_events = m_lab->page().events()->model()->events().size(); // others come while the file is written
+        m_events = m_lab->page().events()->model()->events().size(); // more events arrive while the file is written
         QByteArray file;
         m_lab->window().controller().recording(this, [&](const QByteArray& bytes) { file = bytes; });
         QVERIFY(m_student->waitFor([&] { return !file.isEmpty(); }));
@@ -63,7 +63,7 @@ private Q_SLOTS:
         auto* page = open();
         QVERIFY(page->isVisible());
         QVERIFY(!page->panes()->rewind()->isLive());
-        QCOMPARE(m_lab->window().findChildren<LabController*>().size(), 1); // no second lab behind it
+        QCOMPARE(m_lab->window().findChildren<LabController*>().size(), 1); // a recording starts no second lab
         QCOMPARE(page->recording()->lab.id, std::string("lose-one-prometheus"));
         const auto shown = page->panes()->events()->model()->events().size();
         QVERIFY2(shown >= m_events, qPrintable(QStringLiteral("%1 of %2").arg(shown).arg(m_events)));
@@ -76,7 +76,7 @@ private Q_SLOTS:
         QVERIFY(m_student->waitFor([&] { return stateOf(*page, "prometheus-2").contains(u"up"); }));
         page->panes()->rewind()->playhead().goTo(stopped + std::chrono::milliseconds{400});
         QVERIFY(m_student->waitFor([&] { return stateOf(*page, "prometheus-2").contains(u"stopped"); }));
-        // What the nodes' APIs had said is there, too.
+        // The nodes' API responses are recorded too.
         page->panes()->inspector()->setNode(QStringLiteral("prometheus-1"));
         page->panes()->inspector()->tabs()->setCurrent(QStringLiteral("alerts"));
         page->panes()->rewind()->goToEvent(event(*page, kind::alertFiring).id);
@@ -85,7 +85,7 @@ private Q_SLOTS:
             return page->panes()->inspector()->cards() && page->panes()->inspector()->cards()->cards().size() == 1;
         }));
         m_lab->pictures(QStringLiteral("recording"));
-        // There is nothing live behind its end.
+        // A recording has no live position.
         page->panes()->rewind()->playhead().goLive();
         QVERIFY(!page->panes()->rewind()->isLive());
         page->panes()->toggleTable();
@@ -95,7 +95,7 @@ private Q_SLOTS:
         m_lab->pictures(QStringLiteral("recording-small"));
         m_lab->window().resize(1440, 900);
         m_student->key(Qt::Key_Escape);
-        QVERIFY(m_lab->page().isVisible()); // the lab has waited
+        QVERIFY(m_lab->page().isVisible()); // the lab is still open
     }
 
     void twoRunsAreCompared()
@@ -120,7 +120,7 @@ private Q_SLOTS:
         QVERIFY(!isRecordingFile(QStringLiteral("/")));
     }
 
-    /// Drawn by the program itself, without a display, as the window asks for it.
+    /// Runs `halab report` without a display, as the window does.
     void itIsReported()
     {
         QProcess process;
@@ -189,7 +189,7 @@ private:
         return {};
     }
 
-    /// What the dialog says that opens now.
+    /// Waits for a modal dialog, saves a screenshot and closes it. Returns its text, or an empty string on timeout.
     static QString readAndClose(const QString& picture)
     {
         if (!test::waitFor([] { return QApplication::activeModalWidget() != nullptr; }))

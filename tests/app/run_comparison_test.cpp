@@ -1,4 +1,4 @@
-// Where two runs part, and what only one of them has.
+// Tests the comparison of two runs: when they diverge, and which events occur in only one.
 
 #include "gui/workspace/runs/comparison.h"
 #include "gui/workspace/runs/runs.h"
@@ -16,7 +16,7 @@ class RunComparisonTest : public QObject {
 
     static constexpr Time begin{1000s};
 
-    /// "5 a stops, 8.5 b fires": seconds and what happened then.
+    /// Parses a list of "<seconds> <text>" entries, e.g. "5 a stops, 8.5 b fires".
     static RunMarks story(const QString& text)
     {
         RunMarks out;
@@ -44,7 +44,7 @@ private Q_SLOTS:
     {
         QTest::addColumn<QString>("one");
         QTest::addColumn<QString>("other");
-        QTest::addColumn<double>("parts"); // −1: nowhere
+        QTest::addColumn<double>("parts"); // time of divergence in seconds, or −1 if there is none
         QTest::addColumn<QString>("differences");
         QTest::newRow("the same") << "5 a stops, 8 b fires"
                                   << "5 a stops, 8 b fires" << -1.0 << "";
@@ -105,7 +105,7 @@ private Q_SLOTS:
         QTEST(until(other, begin + 25s), "trialUntil");
     }
 
-    /// A recording may be older than today's words, or in another language.
+    /// A recording may use older wording or another language.
     void ofADecisionTheWordsDoNotCount()
     {
         const auto decided = [](const char* node, const char* text) {
@@ -124,7 +124,7 @@ private Q_SLOTS:
         QVERIFY(compareRuns(before, decided("am-3", "am-1 told the same 5 s ago."), until).parts);
     }
 
-    /// One alert that was told twice, and one that came and went: both have two notifications.
+    /// Needed to distinguish a duplicate from a firing and resolved pair, which both have two notifications.
     void aNotificationKnowsWhetherAllIsWell()
     {
         for (const char* status : {"firing", "resolved"}) {
@@ -153,7 +153,6 @@ private Q_SLOTS:
                 "“A” and “B” are the same until 00:05.0. After that, the same events happen at different times."));
     }
 
-    /// Who left a run that is forgotten has left the one before it.
     void runsThatAreForgotten()
     {
         Runs runs;
@@ -161,7 +160,7 @@ private Q_SLOTS:
         runs.branch(5s);
         runs.branch(7s);
         runs.rename(2, QStringLiteral("  the   last "));
-        runs.remove(2); // the views show it
+        runs.remove(2); // ignored, because it is the current run
         QCOMPARE(runs.count(), 3);
         runs.remove(1);
         QCOMPARE(runs.count(), 2);
@@ -169,7 +168,7 @@ private Q_SLOTS:
         QCOMPARE(runs.at(1).parent, 0);
         QCOMPARE(runs.at(1).name, QStringLiteral("the last"));
         runs.branch(1s);
-        QCOMPARE(runs.at(2).name, QStringLiteral("Run 4")); // no name is given twice
+        QCOMPARE(runs.at(2).name, QStringLiteral("Run 4")); // names are not reused
         QCOMPARE(runs.counterpartOf(2), 1);
         QCOMPARE(runs.counterpartOf(0), 2);
     }

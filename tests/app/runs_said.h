@@ -1,6 +1,6 @@
 #pragma once
 
-// What the page Runs says about two runs.
+// Test helpers that read the comparison shown on the Runs page.
 
 #include "app/student.h"
 #include "gui/workspace/runs/branching.h"
@@ -13,7 +13,8 @@ namespace halab::test {
 
 inline QString runsSentence(Student& student) { return student.find<QLabel>(QStringLiteral("runsDiffer"))->text(); }
 
-/// All runs of the tests begin in the same way, and a run that is still being restored is not compared.
+/// Returns true if the page compares a run that is still being restored, or claims that the runs diverge at 00:00.0.
+/// All runs in the tests start identically.
 inline bool saysSomethingFalse(Student& student)
 {
     auto* branching = student.window().labPage()->branching();

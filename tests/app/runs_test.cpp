@@ -1,4 +1,5 @@
-// A simulated lab in the real window: time jumps ahead, the past is changed, and both runs stand beside each other.
+// Tests branching a simulated lab in the real window: fast-forwarding, continuing from a past moment, and comparing
+// both runs.
 
 #include "app/lab_window.h"
 #include "app/runs_said.h"
@@ -62,7 +63,7 @@ private Q_SLOTS:
         QVERIFY(m_student->find(QStringLiteral("goOn")));
         m_lab->pictures(QStringLiteral("runs-back"));
 
-        // This time nobody stops a Prometheus, but the Alertmanagers are cut off from each other first.
+        // This time, partition the Alertmanagers first and stop the other Prometheus.
         m_lab->window().controller().perform(
             {.fault = "partition", .node = "alertmanager-1", .other = "alertmanager-2"});
         m_lab->window().controller().perform({.fault = "stop", .node = "prometheus-1", .other = {}});
@@ -82,7 +83,7 @@ private Q_SLOTS:
         m_lab->pictures(QStringLiteral("runs-two-small"));
         m_lab->window().resize(1440, 900);
 
-        // The first run is as it was left.
+        // The first run is unchanged.
         page->select(0);
         m_student->click(m_student->find<QPushButton>(QStringLiteral("showRun")));
         QVERIFY(m_student->waitFor([&] {
@@ -98,7 +99,7 @@ private Q_SLOTS:
         QVERIFY(m_student->waitFor([&] { return m_student->snapshot()->now > now + std::chrono::seconds{1}; }));
     }
 
-    /// Saved, opened, and gone on from a moment in its middle: the recorded run stays beside the new one.
+    /// Continuing from the middle of a recording keeps the recorded run next to the new one.
     void aRecordedRunGoesOn()
     {
         openLab();
@@ -131,7 +132,7 @@ private Q_SLOTS:
         QVERIFY2(sentence().contains(QStringLiteral("are the same so far")), qPrintable(sentence()));
         m_lab->picture(QStringLiteral("runs-recording-goes-on"));
 
-        m_student->key(Qt::Key_F5); // and a class is shown the rest, from there
+        m_student->key(Qt::Key_F5); // a presentation can start from this point
         auto* stage = m_lab->window().teaching().stage();
         QVERIFY(stage);
         const auto* shown = stage->presenter().moments().shown();
@@ -150,7 +151,7 @@ private:
         QVERIFY2(m_student->reaches(QStringLiteral("predict")), m_student->story());
     }
 
-    /// When the first Prometheus was stopped.
+    /// Stops prometheus-2 and runs until the first notification. Returns the time of the stop.
     Time playToTheFirstMessage()
     {
         auto& controller = m_lab->window().controller();

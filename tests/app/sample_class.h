@@ -1,6 +1,6 @@
 #pragma once
 
-// A class of 24 after half an hour, told by hand: some are stuck, some are done, one is gone.
+// A scripted sample class for tests of the teacher's views.
 
 #include "app/lab_window.h"
 #include "gui/teach/classroom/class_desk.h"
@@ -12,6 +12,7 @@
 
 namespace halab::test {
 
+/// Adds 24 students who joined 20 minutes before `now`. Some are stuck, some are done, and one is disconnected.
 inline void fillClass(classroom::Roster& roster, Time now)
 {
     using namespace std::chrono_literals;
@@ -39,7 +40,7 @@ inline void fillClass(classroom::Roster& roster, Time now)
             report(i, step, now - 18min + step * 3min, step == steps[i] ? why : nullptr);
         report(i, steps[i], i == 16 ? now - 2min : now, why);
     }
-    // Who is not stuck has just done something.
+    // Give recent activity to every student who should not count as stuck.
     for (std::size_t i = 0; i < names.size(); ++i) {
         if (i == 8 || i == 12 || i == 21 || i == 16)
             continue;
@@ -50,6 +51,7 @@ inline void fillClass(classroom::Roster& roster, Time now)
     (void)roster.look(now);
 }
 
+/// Opens a class on a free loopback port, adds the sample students and shows `page`.
 inline void openFilledClass(app::ClassDesk& desk, app::ClassPage& page)
 {
     const classroom::Task task{.lab = "lose-one-prometheus", .timing = "classroom", .step = 0};

@@ -1,4 +1,4 @@
-// What double scraping costs, folded from the scrapes of the trace.
+// Tests the cost of redundant scraping, as aggregated from the trace's scrape events.
 
 #include "gui/inspector/figures/scrape_fold.h"
 #include "host/vocabulary.h"
@@ -17,7 +17,8 @@ class ScrapeCostTest : public QObject {
 
     const Time m_start{std::chrono::seconds{1'767'225'600}};
 
-    /// Each server reads three targets with 100 series, every 2 s, but for where it is away.
+    /// Simulates 60 s in which each of `count` servers scrapes three targets of 100 series every 2 s. The second server
+    /// is down from `downFrom` to `downTo`, in seconds.
     ScrapeFold servers(int count, double awayFrom = 0, double awayTo = 0) const
     {
         ScrapeFold fold;
@@ -83,7 +84,7 @@ private Q_SLOTS:
         QVERIFY(cost.rates[0][barAt(35)] > 149);
         QVERIFY(cost.rates[1][barAt(45)] > 149);
         QVERIFY(cost.summary().endsWith(QStringLiteral("In return, the graph has no gap.")));
-        // While it is away, the price is still that of both.
+        // During the outage, the total still counts both servers.
         const auto then = servers(2, 30, 40).costAt(m_start + 39s, m_start);
         QCOMPARE(std::round(then.all.samples), 300.0);
         QVERIFY(then.one.gap > 8);
@@ -105,7 +106,7 @@ private Q_SLOTS:
         ScrapeFold once;
         scrape(once, 1, 0, 0);
         QVERIFY(once.costAt(m_start + 2s, m_start).isEmpty());
-        // What is known at a moment does not know the future.
+        // Scrapes after the requested time are ignored.
         QVERIFY(servers(2).costAt(m_start + 500ms, m_start).isEmpty());
     }
 

@@ -1,23 +1,23 @@
 #pragma once
 
-// Plays a text of commands in the real window, by mouse and keys, and tells after each what the student can read then:
-// the guide, and the sentence over the picture. A line that was there before is not told again.
+// Executes script commands in the real window, by mouse and keyboard. After each command it reports the new text that a
+// student can read in the guide and in the banner above the topology view.
 //
-//     open split-brain          a new window with this exercise
-//     wait 8                    seconds of the lab, or until it stands still
-//     until cut                 until this step has begun
-//     stop app-1                Stop, Kill, Pause, Resume, Restart, Reload, Start: in the node's menu
-//     cut alertmanager-1 alertmanager-2      also restore
-//     drain worker-a            what the menu of a machine has, by its first word
-//     page alertmanager-1 silences           a click on the node, and on the tab of its panel
-//     click again               any control, by its object's name, its text, or what a screen reader calls it
-//     number 2 10               into the fields of a question, one after the other
-//     silence AppDown           New silence… on the page that is open; also with matchers: silence job="ha"
-//     replace OLD => NEW        by keys, in the file that is open; \n breaks the line
-//     flag --name value         of the node whose configuration is open
-//     file saveSilences /tmp/mine.json       a button that asks for a file, and the file
-//     chart up 1h               on the page Expression that is open: the expression, and how far back
-//     picture NAME              also pictures: light and dark, at 1440×900 and 1366×768
+//     open split-brain          opens this exercise in a new window
+//     wait 8                    waits this many lab seconds, or until the lab pauses
+//     until cut                 waits until this step has begun
+//     stop app-1                uses the node's menu: Stop, Kill, Pause, Resume, Restart, Reload or Start
+//     cut alertmanager-1 alertmanager-2      uses the link's menu: Cut or Restore
+//     drain worker-a            chooses an item of the machine's menu by its first word
+//     page alertmanager-1 silences           clicks the node, then this inspector tab
+//     click again               clicks a button, by object name, text or accessible name
+//     number 2 10               types the numbers into a question's fields, in order
+//     silence AppDown           creates a silence on the open page; also takes matchers: silence job="ha"\n    replace
+//     OLD => NEW        edits the open file; a backslash followed by n is a line break flag --name value         sets a
+//     flag of the node whose configuration is open file saveSilences /tmp/mine.json       clicks a button that opens a
+//     file dialog, and enters the path chart up 1h               charts an expression over this range on the open
+//     Expression page picture NAME              saves a screenshot; `pictures` saves light and dark at 1440×900 and
+//     1366×768
 
 #include "app/lab_window.h"
 #include "gui/inspector/configuration/configuration_page.h"
@@ -43,7 +43,8 @@ namespace halab::test {
 
 class ScriptPlayer {
 public:
-    /// What could not be done is told, and the next line is played.
+    /// Executes one command and returns its transcript. A failure appears there as a "!!" line and does not end the
+    /// script.
     QString play(const QString& line)
     {
         const auto verb = line.section(u' ', 0, 0), rest = line.section(u' ', 1).trimmed();
@@ -113,14 +114,14 @@ private:
 
     static QString capital(const QString& word) { return word.left(1).toUpper() + word.mid(1); }
 
-    /// Time runs fast meanwhile; a pause of the exercise ends it, as it would for a student.
+    /// Runs the lab until `done` returns true, `limit` of lab time passes, or the lab pauses or finishes.
     void wait(const std::function<bool()>& done, Duration limit)
     {
         constexpr double fast = 20;
         auto& controller = m_lab->window().controller();
         const auto now = [&] { return m_student->snapshot() ? m_student->snapshot()->now : zeroTime; };
         const auto end = now() + limit;
-        if (limit > std::chrono::seconds{5}) // a short wait would be missed by far
+        if (limit > std::chrono::seconds{5}) // a short wait would overshoot at high speed
             controller.setSpeed(fast);
         const auto isOver = [&] {
             return done() || controller.isPaused() || m_student->step() == u"finished" || now() >= end;
@@ -131,14 +132,14 @@ private:
             controller.setSpeed(1);
     }
 
-    /// False where there is no lab to look at.
+    /// Waits until the views have caught up with the lab. Returns false if the lab does not become available.
     bool settle()
     {
         const auto& controller = m_lab->window().controller();
         m_student->hearsFromLab();
-        m_student->waitFor([&] { return !controller.isBehind() || controller.isPaused(); }); // the picture shows it
+        m_student->waitFor([&] { return !controller.isBehind() || controller.isPaused(); }); // lets animations finish
         const auto isThere = [&] { return m_student->snapshot() && !m_student->snapshot()->guide.isCatchingUp(); };
-        if (m_student->waitFor(isThere)) // a step may be beginning again
+        if (m_student->waitFor(isThere)) // a step may be restarting
             return true;
         complain(QStringLiteral("the lab does not come back"));
         return false;
@@ -159,7 +160,7 @@ private:
     void chooseAt(const QPoint& at, const QString& verb)
     {
         auto* picture = m_lab->page().topology();
-        QTest::mouseMove(picture, at); // a menu listens only to a mouse that has moved since it opened
+        QTest::mouseMove(picture, at); // a menu ignores clicks unless the mouse has moved since it opened
         QContextMenuEvent event(QContextMenuEvent::Mouse, at, picture->mapToGlobal(at));
         QApplication::sendEvent(picture, &event);
         comeToRest();
@@ -205,7 +206,7 @@ private:
         if (!inspector->isVisible() || !tabs->button(page))
             return complain(QStringLiteral("there is no such page"));
         if (!tabs->button(page)->isVisible())
-            press(m_student->find<QAbstractButton>(QStringLiteral("inspectorWide"))); // a wider pane shows all
+            press(m_student->find<QAbstractButton>(QStringLiteral("inspectorWide"))); // a wider pane shows all tabs
         press(tabs->button(page));
     }
 
@@ -218,7 +219,8 @@ private:
         m_student->click(button);
     }
 
-    /// It may appear when the picture has shown what leads to it.
+    /// Clicks the button with this object name, accessible name or text. If it is missing, waits for pending animations
+    /// first.
     void click(const QString& what)
     {
         QAbstractButton* found = nullptr;
@@ -232,7 +234,7 @@ private:
             return found != nullptr;
         };
         const auto& controller = m_lab->window().controller();
-        if (!isThere() && settle()) // also while the lab waits for the next step, the picture catches up
+        if (!isThere() && settle()) // animations continue while the lab waits for the next step
             m_student->waitFor([&] { return isThere() || !controller.isBehind(); });
         press(found);
     }
@@ -247,7 +249,7 @@ private:
             return complain(QStringLiteral("there are %1 fields").arg(fields.size()));
         m_student->comeBack();
         fields.front()->setFocus(Qt::TabFocusReason);
-        for (const auto& number : numbers) { // Enter goes on to the next field, and in the last it answers
+        for (const auto& number : numbers) { // Enter moves to the next field, and submits in the last one
             m_student->key(Qt::Key_A, Qt::ControlModifier);
             m_student->type(number);
             m_student->key(Qt::Key_Return);
@@ -272,7 +274,7 @@ private:
         const bool isSent = create->isEnabled();
         QTest::mouseClick(create, Qt::LeftButton);
         const auto isClosed = [&] { return !dialog || !dialog->isVisible(); };
-        m_student->waitFor([&] { return isClosed() || !isSent || create->isEnabled(); }); // its answer has come
+        m_student->waitFor([&] { return isClosed() || !isSent || create->isEnabled(); }); // waits for the response
         if (!isClosed()) {
             complain(QStringLiteral("the dialog stays open"));
             dialog->reject();
@@ -327,7 +329,7 @@ private:
         }
         click(QStringLiteral("addFlag"));
         m_student->type(name);
-        m_student->key(Qt::Key_Escape); // what is offered
+        m_student->key(Qt::Key_Escape); // closes the completion popup
         configuration().flags()->rows().last()->valueField()->setFocus(Qt::TabFocusReason);
         m_student->type(value);
     }
@@ -351,7 +353,7 @@ private:
         m_student->waitFor([&] { return !page->isRunning(); });
     }
 
-    /// What stands in the guide and over the picture, from top to bottom.
+    /// Returns the texts of the guide and the banners, from top to bottom.
     QStringList visibleTexts() const
     {
         QList<std::pair<int, QString>> lines;
@@ -373,6 +375,7 @@ private:
         return out;
     }
 
+    /// Appends the step, score and time to the transcript, followed by the texts that were not visible before.
     void tellWhatIsNew()
     {
         const auto shown = m_student->snapshot();
@@ -392,7 +395,7 @@ private:
 
     std::unique_ptr<LabWindow> m_lab;
     std::unique_ptr<Student> m_student;
-    QStringList m_shown; ///< what could be read before
+    QStringList m_shown; ///< texts that were visible after the previous command
     QString m_said;
 };
 

@@ -1,5 +1,5 @@
-// Names in any script: right on a paper, or somebody is told first. Inter and DejaVu Sans are all that these tests
-// count on; no font has a code point that Unicode has not assigned.
+// Tests that names in any writing system either print correctly in PDFs or cause a warning first. The tests rely only
+// on Inter and DejaVu Sans, and use unassigned code points as characters that no font has.
 
 #include "app/lab_window.h"
 #include "gui/learn/report/boxes.h"
@@ -48,7 +48,7 @@ class ScriptsOnPaperTest : public QObject {
 private Q_SLOTS:
     void initTestCase() { test::LabWindow::useOwnSettings(); }
 
-    /// A PDF lists the character of each glyph that it has. Joined letters are Arabic's presentation forms.
+    /// A PDF maps each of its glyphs to a character. Joined letters map to the Arabic presentation forms.
     void arabicIsJoined()
     {
         const auto name = QStringLiteral("محمد <b>x</b>");
@@ -97,7 +97,7 @@ private Q_SLOTS:
         QCOMPARE(paperFont(10).families().last(), "DejaVu Sans Mono");
     }
 
-    /// Whichever fonts this machine has.
+    /// Holds for any set of installed fonts.
     void aScriptWithoutAFontIsNamed()
     {
         for (const auto& [script, name] :
@@ -138,7 +138,7 @@ private Q_SLOTS:
         }
     }
 
-    /// Such letters have three bytes.
+    /// Each of these Thai characters takes three bytes in UTF-8.
     void noNameIsCutWithoutAWord()
     {
         JoinDialog dialog(QStringLiteral("127.0.0.1:7410"));

@@ -1,6 +1,6 @@
-// For an author who wants to know what students read when they make mistakes: HALAB_SCRIPT=FILE has its commands done
-// in the window, one line after the other, and prints what is new in the guide after each. script_player.h has the
-// commands. Without HALAB_SCRIPT it plays a short example.
+// Lets lab authors see what students read when they make mistakes. HALAB_SCRIPT=FILE executes the file's commands in
+// the window and prints the guide's new text after each. See script_player.h for the commands. Without HALAB_SCRIPT, a
+// short example runs.
 
 #include "app/script_player.h"
 #include "support/registry.h"
@@ -17,7 +17,7 @@ class ScriptsTest : public QObject {
 private Q_SLOTS:
     void initTestCase() { LabWindow::useOwnSettings(); }
 
-    /// Each exercise that the file opens is a test of its own, with time of its own.
+    /// Each `open` command starts a new data row, which has its own time limit.
     void played_data()
     {
         QTest::addColumn<QStringList>("lines");
@@ -52,7 +52,7 @@ private Q_SLOTS:
             const auto said = player.play(line);
             std::fputs(qPrintable(said), stdout);
             std::fflush(stdout);
-            QVERIFY(qEnvironmentVariableIsSet("HALAB_SCRIPT") || !said.contains(u"!!")); // an author's may go wrong
+            QVERIFY(qEnvironmentVariableIsSet("HALAB_SCRIPT") || !said.contains(u"!!")); // an author's script may fail
         }
     }
 };

@@ -1,4 +1,5 @@
-// The lanes: which events are one message, one wait, one decision, and how a student gets from one to the other.
+// Tests the sequence diagram: how events are combined into messages, waits and decisions, their layout, and navigation
+// between them.
 
 #include "app/painted_texts.h"
 #include "app/sample_snapshot.h"
@@ -25,7 +26,7 @@ constexpr Time start{std::chrono::seconds{1'767'225'600}};
 
 using Text = std::string;
 
-/// Two Alertmanagers whose link is cut: both tell the webhook, three seconds apart.
+/// A synthetic trace of two Alertmanagers whose link is cut. Both notify the webhook, three seconds apart.
 class TwoMessages {
 public:
     TwoMessages()
@@ -43,12 +44,13 @@ public:
         }
         tell("alertmanager-1", 0, 29s);
         const auto entry = happens(29010ms, "alertmanager-1", kind::nflogLogged, group({}));
-        for (const auto at : {29100ms, 29300ms, 29500ms}) // gossip repeats itself
+        for (const auto at : {29100ms, 29300ms, 29500ms}) // gossip retransmits
             happens(at, "alertmanager-1", kind::gossipSend,
                 {{"to", Text("alertmanager-2")}, {"message", Text("nflog")}, {"bytes", std::int64_t{95}}}, entry);
         tell("alertmanager-2", 1, 32s);
     }
 
+    /// Appends an event that occurs `at` after the start, and returns its ID.
     EventId happens(
         Duration at, const char* node, const char* kind, Fields fields, EventId cause = 0, std::string why = {})
     {
@@ -75,7 +77,8 @@ public:
         return fields;
     }
 
-    /// As a receiver reads it from the notification, where its name is a regular expression.
+    /// Returns the fields of a received notification. In the payload, the receiver's name is escaped as a regular
+    /// expression.
     static Fields arrival(const char* from)
     {
         return {{"group", Text("{}:{alertname=\"AppDown\"}")}, {"receiver", Text("web\\.hook")}, {"from", Text(from)},
@@ -85,6 +88,7 @@ public:
     std::vector<Event> events;
 
 private:
+    /// Appends the events with which `node`, at this cluster position, notifies the webhook at time `at`.
     void tell(const char* node, int position, Duration at)
     {
         const auto flush = happens(29s, node, kind::groupFlush, group({}));
@@ -208,7 +212,7 @@ private Q_SLOTS:
         const TimeScale scale{.from = start, .to = start + 10s, .left = 0, .right = 100};
         const auto sizes = SequenceSizes::ofTheme(false);
         QCOMPARE(layoutLanes(snapshot->nodes, none, scale, sizes).size(),
-            snapshot->nodes.size()); // nothing at all: all lanes
+            snapshot->nodes.size()); // without items, every node gets a lane
         std::deque<SequenceItem> one(1);
         one[0].from = one[0].to = start + 1s;
         one[0].node = "webhook";
@@ -249,7 +253,7 @@ private Q_SLOTS:
         const auto placed = layoutSequence(items, lanes, scale, sizes, scale.to);
         QCOMPARE(int(placed.size()), drawn);
         QCOMPARE(placed.front().count, number);
-        QVERIFY(placed.front().line.dx() >= slantMin); // or it could not be seen
+        QVERIFY(placed.front().line.dx() >= slantMin); // otherwise the slant would be invisible
     }
 
     void withoutRoomADecisionIsATick()
@@ -278,15 +282,15 @@ private Q_SLOTS:
 
     void nothingStandsOnAText_data()
     {
-        QTest::addColumn<int>("width"); // of the view, in pixels
-        QTest::addColumn<int>("seconds"); // that it shows
+        QTest::addColumn<int>("width"); // view width in pixels
+        QTest::addColumn<int>("seconds"); // visible duration
         for (const int width : {440, 900, 1400})
             for (const int seconds : {10, 20, 60})
                 QTest::addRow("%d s on %d pixels", seconds, width) << width << seconds;
     }
 
-    /// A server is stopped, the other one asks in vain, an alert goes its way: texts keep clear of each other and of
-    /// all pictures in their lane, and of the pictures of messages.
+    /// With a stopped server, failed scrapes and a firing alert, no text overlaps another text, an icon in its lane, or
+    /// a message's icon.
     void nothingStandsOnAText()
     {
         QFETCH(int, width);
@@ -341,7 +345,7 @@ private Q_SLOTS:
     {
         auto events = TwoMessages().events;
         const auto count = events.size();
-        for (std::size_t i = 1; i < count; ++i) { // without the cut
+        for (std::size_t i = 1; i < count; ++i) { // skips the link cut
             auto again = events[i];
             again.id += count;
             again.cause += again.cause == 0 ? 0 : count;
@@ -369,7 +373,7 @@ private Q_SLOTS:
         QVERIFY2(texts.contains(QStringLiteral("waits for position 0: 3 s")), qPrintable(texts.join(u'\n')));
     }
 
-    /// A message ends where what it brings begins.
+    /// A message's arrow ends no later than the start of the item that it causes.
     void effectsComeAfterTheirMessage()
     {
         Shown shown;
@@ -410,7 +414,7 @@ private Q_SLOTS:
         QCOMPARE(shown.playhead.moment(), start + 32002ms);
         QCOMPARE(opened.count(), 1);
         QCOMPARE(opened.front().front().value<EventId>(), event);
-        // A name chooses its node, and the moment stays.
+        // Clicking a lane's name selects the node without moving the playhead.
         for (std::size_t i = 0; i < shown.view.lanes().size(); ++i)
             if (shown.view.lanes()[i].nodes.front() == "alertmanager-1")
                 QTest::mouseClick(shown.view.viewport(), Qt::LeftButton, {}, shown.view.nameOf(int(i)).toPoint());
@@ -425,7 +429,7 @@ private Q_SLOTS:
             QTest::addRow("after %d ms", milliseconds) << milliseconds;
     }
 
-    /// However long it takes on a slow machine: its arrival is the arrow's end, and no second thing that lies on it.
+    /// However slow the delivery, the arrival is part of the arrow, not a separate item on top of it.
     void theHeadOfANotificationIsItsOwn()
     {
         QFETCH(int, milliseconds);
@@ -535,7 +539,7 @@ private Q_SLOTS:
     }
 
 private:
-    /// The view with the two messages, 13 seconds wide.
+    /// A SequenceView that shows 13 seconds of SplitBrainTrace.
     struct Shown {
         explicit Shown(int width = 1100)
             : view(events, filter, playhead)

@@ -1,4 +1,4 @@
-// halab serve: the program gives a folder to browsers, and says where.
+// Tests `halab serve`, which serves a folder over HTTP and prints its URL.
 
 #include "app/waiting.h"
 #include "support/http_connection.h"

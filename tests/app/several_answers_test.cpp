@@ -1,4 +1,5 @@
-// The guide's question with several right choices: boxes to mark, and a way to the line that a choice is about.
+// Tests guide questions with several correct choices: the check boxes, and the link from a choice to its line in a
+// file.
 
 #include "app/lab_window.h"
 #include "gui/inspector/configuration/configuration_page.h"
@@ -18,6 +19,8 @@ using test::Student;
 class SeveralAnswersTest : public QObject {
     Q_OBJECT
 
+    /// Returns one check with a multi-select question, given the choices made so far and the feedback on the last wrong
+    /// one.
     static std::vector<lab::CheckView> checks(
         std::vector<std::string> found, std::vector<std::string> missed, std::string told)
     {
@@ -63,7 +66,7 @@ private Q_SLOTS:
         QVERIFY(one->isChecked());
     }
 
-    /// It gets no tick, and the question below it stays where the student is about to click.
+    /// The next question must not move, because the student is about to click it.
     void aPredictionIsOnlyNoted()
     {
         auto asked = checks({}, {}, {});
@@ -90,7 +93,6 @@ private Q_SLOTS:
         QVERIFY(box.findChild<ChoiceButton*>(QStringLiteral("choice:two"))->accessibleDescription().isEmpty());
     }
 
-    /// From a choice to the line in the editor, with the mouse alone.
     void aChoiceShowsItsLine()
     {
         LabWindow lab;

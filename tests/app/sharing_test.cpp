@@ -1,4 +1,5 @@
-// Links in the window: copied, read in the dialog, opened in another window, and never counted.
+// Tests share links in the main window: previewing and copying a link, and opening it in another window. A run opened
+// from a link never counts as progress.
 
 #include "app/clipped.h"
 #include "app/foreign_lab.h"
@@ -44,7 +45,7 @@ class SharingTest : public QObject {
     {
         return m_student->waitFor([&] { return textOf(label).contains(QString::fromUtf8(part)); });
     }
-    /// What a message box says; it is closed.
+    /// Waits for a message box, closes it and returns its text. Returns an empty string if none appears.
     QString told()
     {
         QMessageBox* box = nullptr;
@@ -70,13 +71,14 @@ class SharingTest : public QObject {
         m_student->click(find("linkClose"));
         return QGuiApplication::clipboard()->text();
     }
+    /// Saves a screenshot of the link dialog as `name` and verifies that nothing in it is clipped.
     void picture(const QString& name)
     {
         test::comeToRest();
         test::saveScreenshot(*find("linkDialog"), name);
         QCOMPARE(test::clipped(*find("linkDialog")), QStringList());
     }
-    /// In another window, whose user has nothing of the first one.
+    /// Opens `link` in a new window with fresh settings. Returns true if the run was reproduced exactly.
     bool opens(const QString& link)
     {
         cleanup();
@@ -103,6 +105,7 @@ class SharingTest : public QObject {
             out[key] = all.value(key);
         return out;
     }
+    // Opens the sample HA pair as a user's cluster, with `extraRules` appended to its rule file.
     void openPair(const std::string& more = {})
     {
         auto files = test::drilledPair();
@@ -112,6 +115,7 @@ class SharingTest : public QObject {
         window().labs().openCluster(openedCluster({m_files.path()}).value());
         QVERIFY(hasArrived());
     }
+    /// Returns the URL fragment of a link to `step` of the silence-sync lab.
     static QString stepLink(const char* step)
     {
         return QString::fromStdString(

@@ -1,4 +1,4 @@
-// The silences of an Alertmanager go into a file and come back from it, and wrong files are explained.
+// Tests exporting an Alertmanager's silences to a file, importing them again, and the error messages for invalid files.
 
 #include "app/lab_window.h"
 #include "gui/inspector/pages/silence_dialog.h"
@@ -81,14 +81,14 @@ private Q_SLOTS:
         lab.pictures(QStringLiteral("silences-wrong-file"));
         tools->importFrom(folder.filePath(QStringLiteral("missing.json")));
         QCOMPARE(says(QStringLiteral("missing.json was not imported")), QString());
-        tools->saveTo(folder.path()); // a folder is no place for the text
+        tools->saveTo(folder.path()); // a directory cannot be written as a file
         QCOMPARE(says(QStringLiteral("Not saved")), QString());
 
         lab.page().select(QStringLiteral("alertmanager-2"));
         QCOMPARE(tools->said(), QString());
     }
 
-    /// What cannot be done is grey, and it is said why: in the tool tip, and on the page for who has no mouse.
+    /// The reason appears in the tooltip, and also on the page for users without a mouse.
     void aNodeThatIsDownTakesNone()
     {
         LabWindow lab;
@@ -125,7 +125,7 @@ private Q_SLOTS:
         QVERIFY(isOffered(true));
     }
 
-    /// Its last line wraps or not: the window stays as it is while one types.
+    /// The size must not depend on whether the dialog's last line wraps.
     void theSilenceDialogKeepsItsSize()
     {
         LabController controller;
@@ -142,7 +142,6 @@ private Q_SLOTS:
         }
     }
 
-    /// The button opens the dialog, and the dialog's file is the one.
     void theDialogChooses()
     {
         const QTemporaryDir folder;

@@ -1,4 +1,4 @@
-// A phone and a small tablet: every page is there, and on the tablet nothing is clipped.
+// Tests the window at phone and small tablet sizes: every page fits, and on the tablet nothing is clipped.
 
 #include "app/clipped.h"
 #include "app/lab_window.h"
@@ -17,7 +17,7 @@ using test::Student;
 class SmallScreenTest : public QObject {
     Q_OBJECT
 
-    /// As on a screen of that size, which the window's usual minimum gives way to.
+    /// Resizes the window to `size`, overriding its default minimum size as a small screen does.
     static void shrink(LabWindow& lab, const QSize& size)
     {
         lab.window().setMinimumSize(1, 1);
@@ -30,7 +30,8 @@ class SmallScreenTest : public QObject {
         const auto bad = test::clipped(lab.window());
         lab.picture(QStringLiteral("screen-%1-%2").arg(size.width()).arg(name));
         QVERIFY2(lab.window().size() == size, "something needs more room than there is");
-        constexpr int wholeFrom = 468; // the window's usual minimum: below it some names of tabs and buttons are cut
+        // the window's default minimum width; below it some tab and button labels are clipped
+        constexpr int wholeFrom = 468;
         QVERIFY2(bad.isEmpty() || size.width() < wholeFrom, qPrintable(name + u'\n' + bad.join(u'\n')));
     }
 

@@ -1,4 +1,5 @@
-// How a silence or a log entry went through the cluster: the trace goes in, steps and sentences come out.
+// Tests the figure that shows how a silence or notification log entry propagated through the cluster: the steps and
+// summaries derived from trace events.
 
 #include "app/sample_snapshot.h"
 #include "gui/inspector/figures/spread_figure.h"
@@ -14,7 +15,7 @@ using namespace std::chrono_literals;
 class SpreadTest : public QObject {
     Q_OBJECT
 
-    /// Three Alertmanagers whose story is told in milliseconds.
+    /// A cluster of three Alertmanagers with a synthetic trace. Event times are relative to `start`.
     struct Story {
         SpreadFold fold;
         lab::Snapshot lab;
@@ -54,6 +55,7 @@ class SpreadTest : public QObject {
                 {{"id", std::string(id)}, {"matchers", std::string("{alertname=\"AppDown\"}")},
                     {"by", std::string("api")}});
         }
+        // Returns the figure of the latest update, as of `moment` if given.
         SpreadFigure figure(std::optional<std::chrono::milliseconds> moment = {})
         {
             return spreadFigure(
@@ -68,7 +70,7 @@ private Q_SLOTS:
         story.silence(1000ms, "am-2", kind::silenceCreated);
         story.silence(1021ms, "am-1", kind::silenceMerged);
         story.silence(1150ms, "am-3", kind::silenceMerged);
-        story.silence(1151ms, "am-3", kind::silenceMerged); // gossip repeats itself
+        story.silence(1151ms, "am-3", kind::silenceMerged); // a gossip retransmission
         const auto figure = story.figure();
         QCOMPARE(figure.members, 3);
         QCOMPARE(figure.steps.size(), 3);
@@ -104,7 +106,7 @@ private Q_SLOTS:
         story.silence(1021ms, "am-1", kind::silenceMerged);
         QCOMPARE(story.figure().summary, QStringLiteral("2 of 3 have it. am-3 is disconnected."));
         QCOMPARE(story.figure().members, 3);
-        // It heals, and the next exchange brings it, long after a chart of gossip ends.
+        // The partition heals and the next push/pull delivers the silence, far beyond the chart's time range.
         story.silence(31'000ms, "am-3", kind::silenceMerged);
         const auto late = story.figure();
         QVERIFY2(late.summary.startsWith(QStringLiteral("All 3 had it after 30 s")), qPrintable(late.summary));
@@ -119,7 +121,7 @@ private Q_SLOTS:
         story.silence(1021ms, "am-1", kind::silenceMerged);
         QVERIFY2(story.figure().summary.startsWith(QStringLiteral("Both had it after 21 ms")),
             qPrintable(story.figure().summary));
-        // It comes back and is given all there is: no matter of gossip.
+        // The member restarts and receives the full state, which does not count as gossip propagation.
         story.lab.nodes[2].state = lab::NodeState::Running;
         story.lab.nodes[2].stateSince = story.start + 9s;
         story.happens(8000ms, "am-3", kind::nodeStarted);

@@ -1,4 +1,4 @@
-// What theory expects of a spread, held against Alertmanagers that gossip in the simulated world.
+// Compares the theoretical model of gossip propagation with Alertmanager peers in the simulated world.
 
 #include "alertmanager/gossip/peer.h"
 #include "gui/inspector/figures/spread_theory.h"
@@ -19,7 +19,8 @@ using namespace std::chrono_literals;
 
 namespace halab::test {
 
-/// Members that copy short messages to each other; none exchanges whole states, which would hide how gossip went.
+/// A simulated cluster whose members gossip short messages. Push/pull is disabled, because it would hide what gossip
+/// delivered.
 class GossipingMembers {
 public:
     GossipingMembers(int count, const GossipMember& like, std::uint64_t seed)
@@ -38,7 +39,8 @@ public:
                 .marshal = [] { return std::string(); },
                 .merge = [this, &member](std::string_view message, const std::string&) -> Status {
                     if (member.heard.emplace(message, m_world->now()).second)
-                        member.peer->broadcast("sil", std::string(message)); // as the stores: news are passed on
+                        // rebroadcast new updates, as the real stores do
+                        member.peer->broadcast("sil", std::string(message));
                     return {};
                 }});
             member.peer->join();
@@ -51,10 +53,11 @@ public:
             qFatal("the cluster does not form");
     }
 
-    /// Seconds after which each member had heard of a new message, in order; fewer where somebody was passed over.
+    /// Broadcasts a new message and returns each member's delay in seconds, sorted. Members that did not receive it are
+    /// omitted.
     std::vector<double> spread()
     {
-        // Not in step with the members' clocks.
+        // Wait a random time so that the message is not in phase with the gossip timers.
         wait(Duration(std::int64_t(m_world->host("n0")->random().below(1'000'000'000))));
         const auto text = std::to_string(++m_messages);
         const auto made = m_world->now();
@@ -103,7 +106,7 @@ private Q_SLOTS:
         QCOMPARE(gossipMemberOf({"--no-such-flag"}).interval, Duration(200ms));
     }
 
-    /// One other member hears of it when the first looks at its clock the next time: anywhere within an interval.
+    /// The peer receives the update at the sender's next gossip tick, which can be anywhere within one interval.
     void twoMembersAreAsSimpleAsAClock()
     {
         const auto theory = spreadTheory(std::vector<GossipMember>(2, {.interval = 200ms, .fanOut = 3}));
@@ -123,7 +126,7 @@ private Q_SLOTS:
         QVERIFY(spreadTheory(std::vector<GossipMember>(3)).average.isEmpty()); // gossip is off
     }
 
-    /// Who draws forgets somebody now and then: the last member's time has no upper bound.
+    /// Random target selection occasionally misses a member, so the last member's delay is unbounded.
     void chancePromisesNothing()
     {
         const auto theory =
@@ -145,7 +148,7 @@ private Q_SLOTS:
         QTest::newRow("ten by chance") << 10 << 200 << false;
     }
 
-    /// Of several seeds: the spread in the middle lies where the average is, and nearly all within the band.
+    /// Over several seeds, the median delay and at least 85% of all delays must lie within the predicted band.
     void membersDoAsExpected()
     {
         QFETCH(int, count);
@@ -164,7 +167,7 @@ private Q_SLOTS:
                     times[k].push_back(spread[k]);
             }
         }
-        constexpr double onTheWay = 0.003; // theory knows no network
+        constexpr double onTheWay = 0.003; // seconds; the model ignores network latency
         for (std::size_t k = 1; k < times.size(); ++k) {
             auto& measured = times[k];
             QVERIFY(measured.size() >= seeds * messages * 3 / 4);

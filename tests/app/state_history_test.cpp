@@ -1,5 +1,5 @@
-// What the picture says about the state of nodes is what the trace shows: from events made by hand, and in exercises
-// that the lab solves.
+// Tests that the node state in the topology view matches the trace, both for synthetic events and for automatically
+// solved exercises.
 
 #include "app/played_lab.h"
 #include "app/sample_snapshot.h"
@@ -38,6 +38,7 @@ class StateHistoryTest : public QObject {
         return event;
     }
 
+    // Returns the event of the receiver "hook" getting a notification from the node `from`.
     static Event arrival(double second, const char* from, const char* status, const char* reason = "first notification")
     {
         return traced(second, "hook", kind::notificationReceived,
@@ -51,6 +52,7 @@ class StateHistoryTest : public QObject {
             second, server, what, {{"alertname", "Down"}, {"instance", "app:80"}, {"fingerprint", fingerprint}});
     }
 
+    // Returns a notification log or flush event for the alert group "g" with `firing` firing alerts.
     static Event entry(double second, const char* node, const char* what, std::int64_t firing = 1)
     {
         return with(traced(second, node, what, {{"group", "g"}, {"from", "a"}}), "firing", firing);
@@ -71,7 +73,8 @@ class StateHistoryTest : public QObject {
         return history;
     }
 
-    /// "ooxx|o": successful and failed samples, and folds, from the left.
+    /// Formats a strip from left to right, e.g. "ooxx|o": 'o' is a successful scrape, 'x' a failed one and '|' a
+    /// collapsed time range.
     static QString drawn(const SampleStrip& strip)
     {
         std::multimap<double, QChar> signs;
@@ -175,7 +178,7 @@ private Q_SLOTS:
         QVERIFY(isZero(history.at("hook", timeAt(41), true).silentSince));
     }
 
-    /// However long ago it was, the gap of one server stands beside the failure that the other has seen.
+    /// One server's scrape gap stays visible next to the failed scrapes of the other, even long afterwards.
     void twoHistoriesStayInSight()
     {
         constexpr int last = int(ScrapeHistory::scrapesMax) + 500, away = last - 600;
@@ -266,7 +269,8 @@ private Q_SLOTS:
         row("when-will-it-ring", {"reminder", "AppDown · 2 alerts"});
     }
 
-    /// It has no mark but those of its row, the phone counts as the card does, and the past is what was shown then.
+    /// Also verifies that no unexpected warning appears, that the receiver's notification count matches the snapshot,
+    /// and that rewinding gives the state that was shown live.
     void anExerciseShowsItsPoint()
     {
         QFETCH(const QString, name);

@@ -1,5 +1,5 @@
-// The state of the nodes in the picture: it has room in each exercise, follows the steps, the past and a replay, and
-// is painted only when it changes. Leaves pictures named state-LAB-STEP.
+// Tests node state in the topology view: it fits in each exercise, follows steps, rewinding and replays, and is
+// repainted only when it changes. Saves screenshots named state-LAB-STEP.
 
 #include "app/lab_window.h"
 #include "app/played_lab.h"
@@ -19,13 +19,14 @@ using test::Student;
 class StatePictureTest : public QObject {
     Q_OBJECT
 
-    /// As the picture is in a window of 1366 × 768.
+    /// Gives `view` the size that it has in a 1366 × 768 window.
     static void asOnALaptop(TopologyView& view)
     {
         view.resize(1007, 480);
         view.setTopRoom(85);
     }
 
+    /// Returns the number of notifications shown on the webhook's card, or -1 if the card shows no count.
     static int received(const TopologyView& picture)
     {
         const auto* card = picture.state().of("webhook");
@@ -70,7 +71,7 @@ private Q_SLOTS:
             test::saveScreenshot(
                 view, QStringLiteral("state-%1-%2").arg(name, QString::fromStdString(steps[std::size_t(done)].id)));
             QVERIFY(view.showsState());
-            view.resize(600, view.height()); // beside a node's panel
+            view.resize(600, view.height()); // the width left next to a node's panel
             QResizeEvent narrower(view.size(), {});
             QCoreApplication::sendEvent(&view, &narrower);
             test::saveScreenshot(view, QStringLiteral("state-%1-narrow").arg(name));
@@ -150,7 +151,7 @@ private Q_SLOTS:
         QVERIFY(!agos.empty() && agos.front() == Replay::length);
         QVERIFY(student.waitFor([&] { return playhead.isLive(); }));
         student.click(student.find(QStringLiteral("replaySeconds")));
-        playhead.goTo(before); // that ends the replay
+        playhead.goTo(before); // seeking ends the replay
         QVERIFY(student.waitFor([&] { return received(picture) == 0; }));
         QVERIFY(picture.state().parts.samples && playhead.moment() == before);
 

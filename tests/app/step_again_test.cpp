@@ -1,4 +1,4 @@
-// A student who has gone a wrong way begins the step again in the real window, or has the lab solve it.
+// Tests restarting a step in the main window after the student has made a mistake.
 
 #include "app/lab_window.h"
 #include "support/registry.h"
@@ -21,7 +21,7 @@ class StepAgainTest : public QObject {
 private Q_SLOTS:
     void initTestCase() { LabWindow::useOwnSettings(); }
 
-    /// Before there is a step it would do nothing.
+    /// Restarting would have no effect before the first step has begun.
     void itWaitsForTheFirstStep_data()
     {
         QTest::addColumn<bool>("details");
@@ -37,7 +37,7 @@ private Q_SLOTS:
         LabWindow lab(size);
         Student student(lab.window());
         lab.window().openLab(QStringLiteral("two-opinions"), QStringLiteral("classroom"), 10);
-        lab.page().setDetails(!details); // whoever switches meanwhile finds it as if it had always been so
+        lab.page().setDetails(!details); // switching the mode during startup must not affect the result
         const auto button = [&]() -> QPushButton* {
             auto* found = student.find<QPushButton>(QStringLiteral("again"));
             return found && found->isEnabled() ? found : nullptr;
@@ -53,14 +53,15 @@ private Q_SLOTS:
         };
         QVERIFY2(student.waitFor(hasBegun), student.story());
         QVERIFY(!isEarly);
-        QVERIFY(student.waitFor(button)); // not for good
+        QVERIFY(student.waitFor(button)); // the button is enabled eventually
         const QSignalSpy restarted(&lab.window().controller(), &LabController::restarting);
         student.click(button());
         QVERIFY2(student.waitFor([&] { return !restarted.isEmpty(); }), student.story());
         QVERIFY2(student.reaches(QStringLiteral("first")), student.story());
     }
 
-    /// The file of the step before makes this one impossible. The student is asked before it is replaced.
+    /// A config edit in the previous step makes this step impossible. The student must confirm before the file is
+    /// replaced.
     void anEarlierMistakeIsTakenBack()
     {
         QSettings().setValue(QStringLiteral("details"), false);
@@ -107,7 +108,7 @@ private Q_SLOTS:
         controller.play();
         QVERIFY2(student.reaches(QStringLiteral("build")), student.story());
 
-        // This run began with a replay. It comes back to its own step, not to the one that was replayed to.
+        // This run began with a replay. Restarting returns to the current step, not to the target of that replay.
         student.click(student.find(QStringLiteral("nextStep")));
         student.click(student.find(QStringLiteral("again")));
         QVERIFY(student.waitFor([&] { return restarted.size() == 2; }));

@@ -1,4 +1,5 @@
-// The charts that a step offers: in the window they show what the exercises about stores say, and in a terminal, too.
+// Tests the charts that a step offers: in the window they match the claims of the remote storage exercises, and in a
+// terminal they are drawn as text.
 
 #include "app/lab_window.h"
 #include "cli/text_chart.h"
@@ -14,7 +15,8 @@
 class StepChartsTest : public QObject {
     Q_OBJECT
 
-    /// Of the chart that the first button of the current step draws; -1 if it draws none.
+    /// Clicks the first chart button of the current step and returns the highest plotted value, or -1 if no chart
+    /// appears.
     static double highestDrawn(halab::test::LabWindow& lab, halab::test::Student& student)
     {
         auto* card = student.find<QWidget>(QStringLiteral("step:") + student.step());

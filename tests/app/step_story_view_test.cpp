@@ -1,5 +1,5 @@
-// The story of a step below the picture: to scale, nothing on top of anything else, and it stands still while a
-// question asks about it.
+// Tests the step story below the topology view: blocks are drawn to scale and do not overlap, and the story freezes
+// while a question about it is open.
 
 #include "app/painted_texts.h"
 #include "app/sample_snapshot.h"
@@ -26,7 +26,8 @@ namespace {
 
 using StoryText = std::string;
 
-/// prometheus-2 was stopped, its peer tells two Alertmanagers, and one of them notifies the webhook.
+/// A synthetic trace: prometheus-2 is stopped, its peer sends an alert to two Alertmanagers, and one of them notifies
+/// the webhook.
 class OneStory {
 public:
     OneStory()
@@ -85,6 +86,8 @@ private:
     }
 };
 
+/// Returns a sample snapshot at `at` after the start. With `hasQuestion`, the current step has a question whose verdict
+/// is `answer`.
 lab::SnapshotPtr storySnapshot(Duration at, bool isAsked = false, lab::Verdict answer = lab::Verdict::Unknown)
 {
     auto snapshot = std::make_shared<lab::Snapshot>(*test::sampleSnapshot());
@@ -100,6 +103,7 @@ lab::SnapshotPtr storySnapshot(Duration at, bool isAsked = false, lab::Verdict a
     return snapshot;
 }
 
+/// A visible StepStoryPanel widget that shows a SampleStoryTrace.
 struct ShownStory {
     explicit ShownStory(int width = 1030, Duration until = 24s)
     {
@@ -123,7 +127,7 @@ struct ShownStory {
             out << QString::fromStdString(one.row->node);
         return out;
     }
-    /// One more event, which is told at once.
+    /// Appends an event to the trace and refreshes the widget immediately.
     void goesOn(Duration at, const char* node, const char* kind, Fields fields)
     {
         told.happens(at, node, kind, std::move(fields));
@@ -142,7 +146,8 @@ struct ShownStory {
     StepStory story;
 };
 
-/// Rows of blocks of every kind, in crowds and alone, also before and after the 30 seconds from `start`.
+/// Returns random rows with blocks of every kind, both clustered and isolated. Some lie outside the 30 seconds from
+/// `start`.
 std::vector<lab::StoryRow> randomStory(std::mt19937& random, Time start)
 {
     const auto below = [&](int end) { return int(random() % unsigned(end)); };
@@ -166,7 +171,7 @@ std::vector<lab::StoryRow> randomStory(std::mt19937& random, Time start)
     return rows;
 }
 
-/// What is wrong with the place of a block; empty: nothing.
+/// Describes what is wrong with a block's position or label. Returns an empty string if both are correct.
 QString faultOfPlace(const PlacedBlock& one, const TimeScale& scale, Time now, const StepStorySizes& sizes)
 {
     constexpr qreal exact = 1e-6;
@@ -197,7 +202,8 @@ QString faultOfPlace(const PlacedBlock& one, const TimeScale& scale, Time now, c
     return {};
 }
 
-/// Only a mark may lie on a bar, and a label on the bar that it knows as its ground.
+/// Describes a forbidden overlap of two blocks, or returns an empty string. A mark may overlap a bar, and a label may
+/// overlap the bar recorded as its background.
 QString faultOfPair(const PlacedBlock& one, const PlacedBlock& other)
 {
     const auto meet = [](const QRectF& a, const QRectF& b) { return a.intersected(b).width() > 1e-6; };
@@ -314,7 +320,7 @@ private Q_SLOTS:
         story.add(std::make_shared<const std::vector<Event>>(1, more.events.back()));
         story.show(storySnapshot(31s, true));
         story.hide();
-        static_cast<QWidget&>(story).show(); // tells it at once
+        static_cast<QWidget&>(story).show(); // forces an immediate refresh
         QCOMPARE(shown.texts(), before);
         QCOMPARE(shown.clock(), QStringLiteral("● live 00:31.0"));
         story.show(storySnapshot(32s));
@@ -335,7 +341,7 @@ private Q_SLOTS:
         QCOMPARE(note->text(), QStringLiteral("stopped at 00:25.0 until you answer the question"));
     }
 
-    /// What came of a step can be read until the student goes on, also when the next one has begun.
+    /// A finished step stays visible until the student continues, even if the next step has already begun.
     void staysWithTheStepThatIsRead()
     {
         ShownStory shown;
@@ -347,7 +353,7 @@ private Q_SLOTS:
         QVERIFY(shown.story.view()->scale().from > test::sampleSnapshot()->startedAt + 24s);
     }
 
-    /// What it asks for was done a step early, and so it has passed at once.
+    /// The student did the step's task one step early, so it passed immediately and has no events.
     void aStepWithoutNewsKeepsTheStoryBefore()
     {
         OneStory told;
@@ -407,7 +413,7 @@ private Q_SLOTS:
 
     void tellsWhatArrivesLater_data()
     {
-        QTest::addColumn<int>("seconds"); // until the receiver answers
+        QTest::addColumn<int>("seconds"); // until the receiver responds
         QTest::addColumn<bool>("isTold");
         QTest::newRow("at once, in the step before") << 0 << false;
         QTest::newRow("after many attempts, in this step") << 4 << true;
@@ -431,7 +437,7 @@ private Q_SLOTS:
         QCOMPARE(std::ranges::any_of(blocks, isIt), isTold);
     }
 
-    /// What happens now is in sight first.
+    /// Rows with current activity take priority.
     void aLowViewLeavesOutRowsWithoutNews()
     {
         ShownStory shown;

@@ -1,4 +1,5 @@
-// "Why did two notifications come?": from the logs of others, and from nodes that run here.
+// Tests the story page, which explains why a notification was duplicated, from external log files and from the events
+// of a running lab.
 
 #include "app/lab_window.h"
 #include "base/rfc3339.h"
@@ -38,7 +39,8 @@ void write(const QString& path, const std::string& text)
     QVERIFY(file.open(QIODevice::WriteOnly) && file.write(text.data(), qint64(text.size())) == qint64(text.size()));
 }
 
-/// Two members that see each other; the second one waits a second for its turn, and the pager takes three to answer.
+/// Sample Alertmanager logs in a temporary folder. In the main pair, the second member's peer wait is 1 s and the
+/// receiver takes 3 s to respond, so both members notify.
 class TwoLogs {
 public:
     TwoLogs()
@@ -52,7 +54,7 @@ public:
         write(path("alertmanager-1.log"), member("A", "B").sent(25).entry(26.2, 26, group).text());
         write(path("alertmanager-2.log"), member("B", "A").entry(25.1, 25, group).sent(26).text());
         write(path("alertmanager-3.log"), member("C", "A").entry(25.1, 25, group).line(60, "level=debug").text());
-        // The same once more, five minutes later.
+        // The same duplicate occurs again five minutes later.
         write(path("again/alertmanager-1.log"),
             member("A", "B").sent(25).entry(26.2, 26, group).flush(322, group, down).sent(325).text());
         write(path("again/alertmanager-2.log"),
@@ -92,7 +94,7 @@ private Q_SLOTS:
     void init() { QSettings().clear(); }
     void cleanup() { Theme::instance().setTextScale(1); }
 
-    /// The sentence, the picture and the table tell the same, and choosing in one chooses in the other.
+    /// The explanation, the diagram and the table agree, and the diagram and the table share their selection.
     void fromLogs()
     {
         const TwoLogs logs;
@@ -104,7 +106,7 @@ private Q_SLOTS:
         const auto& moments = page->shown().moments;
         QCOMPARE(page->lanes()->picture().marks().size(), moments.size());
         QCOMPARE(page->moments()->model()->rowCount(), int(moments.size()));
-        const int looked = page->lanes()->chosen(); // what the sentence is built on
+        const int looked = page->lanes()->chosen(); // the event that the explanation is based on
         QVERIFY(looked >= 0);
         QCOMPARE(moments[std::size_t(looked)].kind, What::Looked);
         QCOMPARE(page->moments()->currentIndex().row(), looked);
@@ -147,7 +149,7 @@ private Q_SLOTS:
             said.contains(QStringLiteral("horn:9093")) && said.contains(QStringLiteral("dropped")), qPrintable(said));
     }
 
-    /// Somebody asks about the last of four notifications, and the second one was one too many as well.
+    /// The user asks about the last of four notifications, while the second was a duplicate too.
     void theOneThatIsAskedAbout()
     {
         const TwoLogs logs;
@@ -199,7 +201,7 @@ private Q_SLOTS:
                                    << "2 notifications" << 2;
     }
 
-    /// A cluster with members that wait as long, and a receiver that is as slow: its alert fires by itself.
+    /// The replay builds a cluster with the same peer wait and receiver delay, and fires its alert automatically.
     void playedAgain()
     {
         QFETCH(const QString, button);
@@ -232,7 +234,6 @@ private Q_SLOTS:
         QCOMPARE(team->notificationsSent, messages);
     }
 
-    /// What cannot be read is said, and what was read before stays.
     void wrongFiles()
     {
         const TwoLogs logs;
@@ -252,8 +253,8 @@ private Q_SLOTS:
         QVERIFY(!answer(student).isEmpty());
     }
 
-    /// Two Alertmanagers with a turn of a second, and a pager that takes four to answer: from the receiver to the
-    /// reason.
+    /// Two Alertmanagers have a peer timeout of 1 s, and the receiver takes 4 s to respond. The test navigates from the
+    /// receiver's card to the explanation.
     void fromTheLab()
     {
         const QTemporaryDir folder;
@@ -285,7 +286,7 @@ private Q_SLOTS:
             QVERIFY2(moment.isObserved, moment.what.c_str());
         lab.pictures(QStringLiteral("story-lab"));
         page->moments()->setFocus();
-        student.key(Qt::Key_Return); // back in the lab, at that moment
+        student.key(Qt::Key_Return); // returns to the lab at the selected time
         QVERIFY(lab.window().isInLab());
         student.key(Qt::Key_W, Qt::ControlModifier | Qt::ShiftModifier);
         QVERIFY(page->isVisible());
@@ -303,8 +304,8 @@ private Q_SLOTS:
                                               << "on attempt";
     }
 
-    /// Somebody asks about the last notification: the picture has the two that the answer is about, and no sentence of
-    /// the table is cut.
+    /// When the user asks about the last notification, the diagram labels the notification that is explained, and no
+    /// table cell is clipped.
     void aSurpriseIsDrawn()
     {
         using namespace std::chrono_literals;
@@ -366,7 +367,7 @@ private Q_SLOTS:
         }
     }
 
-    /// The ghost can be told from the first "firing", and two routes of one alert have one button.
+    /// A stale "firing" is titled differently from the first one, and two routes of one alert share one button.
     static void eachNotificationSaysWhatItMeans()
     {
         QStringList items;
@@ -377,7 +378,7 @@ private Q_SLOTS:
         const auto list = json::parse("[" + items.join(u',').replace(u'\'', u'"').toStdString() + "]");
         QVERIFY(list);
         QStringList said;
-        for (const auto& card : notificationCards(*list, {}).mid(1)) { // below the count
+        for (const auto& card : notificationCards(*list, {}).mid(1)) { // skip the card with the count
             said.prepend(card.title);
             for (const auto& action : card.actions)
                 said.front() += QStringLiteral(": ") + action.label;
@@ -423,7 +424,7 @@ private:
         return page;
     }
 
-    /// The notifications that have their name in the picture.
+    /// Returns the notification labels in the diagram, separated by commas.
     static QString drawn(const StoryPage& page)
     {
         QStringList out;
@@ -436,7 +437,8 @@ private:
     static QString answer(const Student& student)
     {
         const auto* label = student.find<QLabel>(QStringLiteral("storyAnswer"));
-        return label ? label->text().replace(QChar::Nbsp, u' ') : QString(); // between a number and its unit
+        // a no-break space separates a number from its unit
+        return label ? label->text().replace(QChar::Nbsp, u' ') : QString();
     }
 
     static std::string twice()

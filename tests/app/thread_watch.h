@@ -7,9 +7,10 @@
 
 namespace halab::test {
 
-/// Milliseconds that this thread worked: what else the machine does meanwhile does not count.
+/// Measures the CPU time of the calling thread, so that other load on the machine does not affect the result.
 class ThreadWatch {
 public:
+    /// Returns the milliseconds of CPU time since construction or the last restart, and starts a new measurement.
     qint64 restart()
     {
         const qint64 before = std::exchange(m_since, now());

@@ -1,4 +1,4 @@
-// The time line by mouse alone and by keyboard alone: into the past, from mark to mark, and back to live.
+// Tests the timeline by mouse and by keyboard: seeking into the past, jumping between marks and returning to live.
 
 #include "app/sample_snapshot.h"
 #include "app/screenshots.h"
@@ -55,7 +55,7 @@ private Q_SLOTS:
         QVERIFY(!m_playhead->isLive());
         QVERIFY(live()->isVisible());
         QTest::mouseMove(m_line->bar(), point(start + 60s));
-        // Near the alert at 01:10 it snaps to it.
+        // The playhead snaps to the nearby alert at 01:10.
         const QPoint near = point(start + 70s) + QPoint(4, 0);
         QMouseEvent drag(QEvent::MouseMove, near, m_line->bar()->mapToGlobal(near), Qt::NoButton, Qt::LeftButton, {});
         QApplication::sendEvent(m_line->bar(), &drag);
@@ -64,7 +64,7 @@ private Q_SLOTS:
         QVERIFY2(m_line->bar()->momentText().contains(QStringLiteral("InstanceDown for prometheus-2:9090 fires")),
             qPrintable(m_line->bar()->momentText()));
 
-        // The lab goes on; the moment stays.
+        // The playhead stays in place while the lab keeps running.
         m_playhead->setRun(start, start, start + 130s);
         QCOMPARE(m_playhead->moment(), start + 70s);
         QTest::mouseClick(live(), Qt::LeftButton);
@@ -72,7 +72,7 @@ private Q_SLOTS:
         QVERIFY(!live()->isVisible());
     }
 
-    /// Of what lies on one spot the last is seen, with the number of all.
+    /// Marks at the same position are merged into one, which shows the latest event and the total count.
     void whoIsKilledAfterAllIsNotShownAsStarted()
     {
         m_line->resize(1100, 48);
@@ -123,12 +123,12 @@ private Q_SLOTS:
         QCOMPARE(at(), 10'000);
         QTest::keyClick(bar, Qt::Key_End);
         QVERIFY(m_playhead->isLive());
-        // Back to live from wherever the focus is.
+        // Alt+End returns to live regardless of the focus.
         QTest::keyClick(bar, Qt::Key_Home);
         live()->setFocus();
         QTest::keyClick(live(), Qt::Key_End, Qt::AltModifier);
         QVERIFY(m_playhead->isLive());
-        QCOMPARE(QApplication::focusWidget(), static_cast<QWidget*>(bar)); // the button that had it is gone
+        QCOMPARE(QApplication::focusWidget(), static_cast<QWidget*>(bar)); // the focused button is now hidden
     }
 
     void theButtonsGoFromMarkToMark()
@@ -196,7 +196,7 @@ private Q_SLOTS:
     }
 
 private:
-    /// Two minutes with two steps, a stopped node, an alert and a notification.
+    /// Shows a two-minute run with two steps, a stopped node, an alert and a notification.
     void play()
     {
         m_line->show();

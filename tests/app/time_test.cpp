@@ -1,5 +1,5 @@
-// Time that can be followed, in the real window: a message hangs in the air while time stands still, and nothing tells
-// what it brings before it has landed. That is about real sockets: there a packet arrives although time stands still.
+// Tests pausing and stepping in the main window: a message stays in flight while time is paused, and its effect is not
+// shown before it arrives. This matters with real sockets, which deliver a packet even while lab time is paused.
 
 #include "app/course_folder.h"
 #include "gui/kit/widgets/markup.h"
@@ -20,7 +20,7 @@ private Q_SLOTS:
     void initTestCase() { LabWindow::useOwnSettings(); }
     void init() { QSettings().clear(); }
 
-    /// The exercise stops the time when the silence leaves; the student looks, and lets it go on.
+    /// The exercise pauses when the silence is sent, and the student then resumes it.
     void theExercisePauses()
     {
         QSettings().setValue(QStringLiteral("labPauses"), true);
@@ -40,7 +40,7 @@ private Q_SLOTS:
         };
         QVERIFY(student.waitFor(isHanging));
         QVERIFY2(student.waitFor([&] { return silences(student, second) == 1; }), student.story());
-        letAnotherMessageTravel(controller); // it would have arrived before that one, if it flew on
+        letAnotherMessageTravel(controller); // the silence would arrive in the meantime if it were still moving
         QVERIFY(isHanging());
         QCOMPARE(silences(student, first), 0);
         const auto* banner = student.find<SentenceBanner>(QStringLiteral("sentenceBanner"));
@@ -70,7 +70,7 @@ private Q_SLOTS:
         disconnect(&controller, nullptr, this, nullptr);
     }
 
-    /// A sentence that has gone, because it was about something else, is said again when the same happens again.
+    /// A narration that was cleared by an unrelated change reappears when its event occurs again.
     void theSameSentenceComesAgain()
     {
         const test::CourseFolder course(1);
@@ -86,7 +86,7 @@ private Q_SLOTS:
         const auto isSaid = [&] { return banner->sentence().startsWith(u"alertmanager-1 has the silence"); };
         makeSilence(controller);
         QVERIFY2(student.waitFor(isSaid), student.story());
-        // The banner notes what the sentence is about when things have settled.
+        // The banner records the state that the narration refers to only after a settling time.
         const auto settled = student.snapshot()->now + std::chrono::seconds{2};
         QVERIFY(student.waitFor([&] { return student.snapshot()->now > settled; }));
         QVERIFY(isSaid());
@@ -96,7 +96,7 @@ private Q_SLOTS:
         QVERIFY2(student.waitFor(isSaid), student.story());
     }
 
-    /// “The alert is over” is not true any more when the webhook hears that it fires.
+    /// “The alert is over” is no longer true once the webhook receives a firing notification.
     void aSentenceEndsWithTheNextNotification()
     {
         LabWindow lab;
@@ -110,10 +110,10 @@ private Q_SLOTS:
         const auto isSaid = [&] { return banner->sentence().startsWith(u"The webhook learns"); };
         QVERIFY2(student.waitFor(isSaid), student.story());
         QVERIFY2(student.waitFor([&] { return !isSaid(); }), student.story());
-        QCOMPARE(student.step(), QStringLiteral("play")); // it did not end with the step
+        QCOMPARE(student.step(), QStringLiteral("play")); // the narration was not cleared by a step change
     }
 
-    /// Pause, make a silence, and walk from event to event with a key.
+    /// Pauses, creates a silence, and steps from event to event with a shortcut.
     void stepsByKeyboard()
     {
         LabWindow lab;
@@ -142,7 +142,6 @@ private Q_SLOTS:
         QVERIFY(!controller.isPaused());
     }
 
-    /// Until a notification leaves, chosen from the menu.
     void runsUntilByMouse()
     {
         LabWindow lab;
@@ -161,11 +160,11 @@ private Q_SLOTS:
         QVERIFY(openMenu());
         test::saveScreenshot(*menu, QStringLiteral("time-menu"));
         lab.pictures(QStringLiteral("time-behind-the-menu"));
-        menu->hide(); // some releases of Qt do not hear the mouse in it after the window has changed
+        menu->hide(); // in some Qt releases the menu ignores the mouse after the window has changed
         QVERIFY(openMenu());
         for (auto* action : menu->actions()) {
             if (action->objectName() == u"untilNotification") {
-                menu->setActiveAction(action); // Qt 6.8 hears no mouse in it where there is no screen
+                menu->setActiveAction(action); // with Qt 6.8, an offscreen menu ignores mouse events
                 QTest::keyClick(menu, Qt::Key_Return);
             }
         }
@@ -189,7 +188,7 @@ private:
         return message.glyph == Glyph::Silence && message.isNews && !message.isAgain && message.from == second;
     }
 
-    /// The last message once more, from its beginning to its end. That is slower than any other.
+    /// Replays the animation of the last message and waits until it ends. A replay is slower than any other message.
     static void letAnotherMessageTravel(LabController& controller)
     {
         bool isUnderWay = false;

@@ -1,4 +1,4 @@
-// A finger reaches what a mouse does: menus of the right button, tooltips, and pages that scroll.
+// Tests that touch input can do what a mouse does: open context menus, show tooltips and scroll pages.
 
 #include "app/lab_window.h"
 #include "gui/kit/widgets/tab_strip.h"
@@ -29,7 +29,7 @@ class TouchTest : public QObject {
     std::unique_ptr<QPointingDevice> m_finger{QTest::createTouchDevice()};
     int m_clicks = 0;
 
-    /// Many buttons one below the other, each of which says what it does.
+    /// Returns a visible scroll area with a column of buttons. Each has a tooltip and increments m_clicks.
     std::unique_ptr<QScrollArea> makePage()
     {
         auto page = std::make_unique<QScrollArea>();
@@ -81,9 +81,9 @@ private Q_SLOTS:
         tabs.show();
         QVERIFY(QTest::qWaitForWindowActive(&tabs));
         const QSignalSpy doubleClicks(&tabs, &TabStrip::doubleClicked);
-        QTest::mouseClick(tabs.windowHandle(), Qt::MiddleButton); // Qt forgets the tap before
+        QTest::mouseClick(tabs.windowHandle(), Qt::MiddleButton); // resets Qt's double click detection
         const int interval = QApplication::doubleClickInterval();
-        QApplication::setDoubleClickInterval(600'000); // also on a busy machine
+        QApplication::setDoubleClickInterval(600'000); // long enough for a busy machine
         for (auto* tab : {tabs.button("a"), tabs.button(second)}) {
             QTest::touchEvent(tab, m_finger.get()).press(0, tab->rect().center(), tab);
             QTest::touchEvent(tab, m_finger.get()).release(0, tab->rect().center(), tab);
@@ -132,7 +132,7 @@ private Q_SLOTS:
         auto* button = page->findChild<QPushButton*>();
         QTest::touchEvent(button, m_finger.get()).press(0, button->rect().center(), button);
         QVERIFY(button->isDown());
-        QVERIFY(test::waitFor([&] { return !button->isDown(); })); // the finger has stayed: it is no click any more
+        QVERIFY(test::waitFor([&] { return !button->isDown(); })); // a long press cancels the click
         QTest::touchEvent(button, m_finger.get()).release(0, button->rect().center(), button);
         QVERIFY(test::waitFor([] { return QToolTip::isVisible(); }));
         QCOMPARE(QToolTip::text(), QStringLiteral("It counts"));
@@ -153,7 +153,7 @@ private Q_SLOTS:
         auto* menu = qobject_cast<QMenu*>(QApplication::activePopupWidget());
         QVERIFY(menu && !menu->isEmpty());
         QTest::touchEvent(picture, m_finger.get()).release(0, at, picture);
-        QVERIFY(menu->isVisible()); // it waits to be chosen from
+        QVERIFY(menu->isVisible()); // the menu stays open after the release
         menu->close();
     }
 };

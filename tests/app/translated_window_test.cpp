@@ -1,5 +1,5 @@
-// The window in a language that nobody speaks: each text that was translated has marks at both ends and is longer by a
-// third. What has no marks was forgotten, and what has only one is cut off.
+// Tests the window with pseudo-localization: every translated text is enclosed in markers and made a third longer. A
+// text without markers is not translatable, and a text wider than its widget is clipped.
 
 #include "app/course_folder.h"
 #include "base/words.h"
@@ -35,7 +35,7 @@ namespace translated_window {
 
 constexpr QChar begin(u'⟦'), end(u'⟧');
 
-/// Longer by 35 %, in words that may be wrapped.
+/// Encloses `text` in markers and pads it by 35% with words that can wrap.
 QString marked(const QString& text)
 {
     QString more;
@@ -51,7 +51,7 @@ public:
     {
         const auto where = QByteArrayView(context);
         if (where.startsWith('Q') && where != QByteArrayView("QObject"))
-            return {}; // Qt's own
+            return {}; // leave Qt's own texts untranslated
         auto source = QString::fromUtf8(text);
         if (number >= 0 && source.contains(u'|'))
             source = source.section(u'|', number == 1 ? 0 : 1, number == 1 ? 0 : 1);
@@ -64,7 +64,7 @@ std::string engineWords(const char* text, const char* note, int number)
     return QCoreApplication::translate("Words", text, note, number).toStdString();
 }
 
-/// The first exercise and the course, translated into this language.
+/// Writes pseudo-translations (language "xx") of the first exercise and of the course plan.
 void translateLab(const test::CourseFolder& course)
 {
     const auto machine = makeMachineHost();
@@ -91,7 +91,7 @@ QString plain(QString text)
     return text.remove(tags).remove(u'&').trimmed();
 }
 
-/// Names, addresses, flags, labels, queries and units are the same in all languages.
+/// Returns true if `text` has only names, addresses, flags, labels, queries and units, which are not translated.
 bool isData(const QString& text)
 {
     static const QRegularExpression word(QStringLiteral("\\b[A-Za-z][a-z]{2,}\\b")),
@@ -101,9 +101,10 @@ bool isData(const QString& text)
     return !QString(text).remove(code).contains(word);
 }
 
+/// Collects the untranslated and the clipped texts of pseudo-localized widgets and menus.
 class Reader {
 public:
-    /// What is seen of `root` now. `where` names the page in what is found.
+    /// Checks the visible descendants of `root`. `pageName` prefixes the reported entries.
     void read(const QWidget& root, const QString& where)
     {
         for (const auto* widget : root.findChildren<QWidget*>()) {
@@ -111,7 +112,7 @@ public:
                 continue;
             const auto* label = qobject_cast<const QLabel*>(widget);
             if (label != nullptr && label->font().families() == Theme::mono().families())
-                continue; // a command, and a short one's tool tip is all of it
+                continue; // a command is not translated, and its tooltip only repeats it in full
             add(where, widget, widget->toolTip());
             add(where, widget, widget->accessibleName());
             if (label != nullptr) {
@@ -147,7 +148,7 @@ public:
     }
 
     QStringList forgotten, cutOff;
-    QStringList ofReadme; ///< what the commands of an export show, in the words of its README
+    QStringList ofReadme; ///< descriptions of an export's commands, taken from its English README
 
 private:
     static QString place(const QString& where, const QWidget* widget)
@@ -160,7 +161,7 @@ private:
     {
         const auto shown = plain(text);
         if (shown.contains(u"taken by another program"))
-            return; // the machine's network tells it, in English; the tests beside this one have the port
+            return; // an English network error, which appears when a parallel test holds the port
         if (!shown.contains(begin) && !isData(shown) && !std::exchange(m_known[shown], true))
             forgotten << place(where, widget) + QStringLiteral(": ") + shown.left(120);
     }
@@ -173,7 +174,7 @@ private:
     QHash<QString, bool> m_known;
 };
 
-/// The letters that open an entry of a menu, and belong to two of them.
+/// Returns a message for each mnemonic that two entries of the same menu share, including submenus.
 QStringList letterCollisions(const QString& menu, const QList<QAction*>& actions)
 {
     QStringList out;

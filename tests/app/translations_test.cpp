@@ -1,5 +1,5 @@
-// What translators may have overlooked: values that a sentence has no place for any more, letters of menus, and buttons
-// that a lab calls otherwise than the window does. What has no translation yet is counted, and stays English.
+// Checks translations for mismatched placeholders, missing menu mnemonics, and buttons that a lab names differently
+// from the window. Untranslated texts stay in English and are only counted.
 
 #include "common/language.h"
 #include "host/world.h"
@@ -20,9 +20,10 @@ using namespace halab;
 
 namespace {
 
+/// A message of a Qt .ts file.
 struct Message {
     QString context, source;
-    QStringList texts; ///< one, or one for each number
+    QStringList texts; ///< one per plural form
     bool isDone = false;
 };
 
@@ -56,7 +57,7 @@ QList<Message> messagesOf(const QString& path)
     return xml.hasError() ? QList<Message>() : out;
 }
 
-/// %1, {elapsed}, <b>: what stands for something.
+/// Returns the placeholders and tags in `text`, such as %1, {elapsed} and <b>.
 QSet<QString> placesIn(const QString& text)
 {
     static const QRegularExpression place(QStringLiteral("%L?[1-9]|\\{[a-z_]+\\}|</?[a-z]+"));
@@ -72,6 +73,7 @@ int letterMarks(const QString& text)
     return int(text.count(mark));
 }
 
+/// Describes what is wrong with `text` as a translation of `message`, or returns an empty string.
 QString faultOf(const Message& message, const QString& text)
 {
     const auto source = message.source.section(u'|', 0, 0);
@@ -86,9 +88,10 @@ QString faultOf(const Message& message, const QString& text)
     return {};
 }
 
-/// "&Heal…" → "Heal"
+/// Strips the mnemonic and the ellipsis: "&Heal…" → "Heal".
 QString nameOfButton(QString text) { return text.remove(u'&').remove(u'…').trimmed(); }
 
+/// Returns the button names that a lab text marks as *Name*.
 QStringList buttonsIn(const QString& text)
 {
     static const QRegularExpression button(QStringLiteral("(?<!\\*)\\*([^*\\s][^*]*)\\*(?!\\*)"));
@@ -135,7 +138,7 @@ private Q_SLOTS:
                                  .arg(missing.first())));
     }
 
-    /// The whole way: from the file into the program, and out of the engine in the context that it asks for.
+    /// Tests end to end that the .ts files are built into the program and found under the engine's translation context.
     void theEngineSpeaksTheLanguage()
     {
         if (app::languages().size() == 1)
@@ -186,7 +189,7 @@ private Q_SLOTS:
     }
 
 private:
-    /// What the window calls its buttons in a language, by their English names.
+    /// Returns the translations of the window's button labels into `language`, keyed by English label.
     const QHash<QString, QString>& buttonNames(const QString& language)
     {
         auto& names = m_buttons[language];
@@ -198,7 +201,7 @@ private:
         return names;
     }
 
-    QHash<QString, QHash<QString, QString>> m_buttons; ///< by language
+    QHash<QString, QHash<QString, QString>> m_buttons; ///< the cache of buttonNames()
 };
 
 HALAB_TEST(TranslationsTest, "translations")

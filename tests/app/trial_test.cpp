@@ -1,5 +1,5 @@
-// "Build a highly available pair" in the window: the linter reads along in the guide while somebody types, and a trial
-// fills its table.
+// Tests the exercise "Build a highly available pair" in the window: the guide updates its lint findings while the
+// student types, and a trial fills its table of rounds.
 
 #include "app/lab_window.h"
 #include "gui/inspector/configuration/configuration_page.h"
@@ -51,7 +51,7 @@ class TrialTest : public QObject {
         return check;
     }
 
-    /// What stands below the linter's check, while it is the current step's.
+    /// Returns the findings listed below the lint check of the current step.
     static QStringList said(Student& student)
     {
         auto* list = student.find<LintList>({});
@@ -88,12 +88,12 @@ private Q_SLOTS:
             qPrintable(texts.join(u'|')));
         QVERIFY(texts.contains(QStringLiteral("Nobody was told.")));
         const auto rows = table.findChildren<RoundRow*>();
-        QCOMPARE(rows.size(), 4); // one is the head
+        QCOMPARE(rows.size(), 4); // including the header row
         QCOMPARE(rows[1]->accessibleName(), QStringLiteral("a stopped, passed, sent 1 ×, after 4.5 s"));
         QCOMPARE(rows[3]->accessibleName(), QStringLiteral("c stopped, in progress"));
     }
 
-    /// What somebody types counts at once; what the check does not ask for does not.
+    /// Findings in typed text appear immediately, except for rules that the check excludes.
     void theListFollowsTheEditors()
     {
         LintList list;
@@ -121,7 +121,7 @@ private Q_SLOTS:
         QVERIFY(list.isHidden());
     }
 
-    /// With the mouse and the keyboard, as a student would.
+    /// Uses the mouse and the keyboard, as a student would.
     void builtAndTried()
     {
         LabWindow lab;

@@ -1,4 +1,4 @@
-// Nobody's work is lost: what is on the screen is saved and exported, and whoever leaves is asked first.
+// Tests that edits are not lost: the text on screen is what gets saved and exported, and leaving asks for confirmation.
 
 #include "app/lab_window.h"
 #include "app/own_cluster_files.h"
@@ -35,7 +35,7 @@ private Q_SLOTS:
     }
     void init() { QSettings().clear(); }
 
-    /// Text that no node has read is on the screen, and so it is in the saved cluster and in the export.
+    /// Editor text that no node has loaded yet must be in the saved cluster and in the export.
     void whatIsWrittenIsSavedAndExported()
     {
         const OwnFolder folder;
@@ -60,7 +60,7 @@ private Q_SLOTS:
         told->close();
         QVERIFY(
             OwnFolder::read(folder.path() + QStringLiteral("/mine/conf/alertmanager.yml")).contains("group_wait: 45s"));
-        lab.window().goHome(); // nothing is left to be asked about
+        lab.window().goHome(); // everything is saved, so there is no confirmation
         QVERIFY(!lab.window().isInLab());
     }
 
@@ -89,7 +89,7 @@ private Q_SLOTS:
             OwnFolder::read(folder.path() + QStringLiteral("/kept/conf/alertmanager.yml")).contains("group_wait: 45s"));
     }
 
-    /// Also from the page of an export, behind which the cluster waits.
+    /// This also holds on the export page, while the cluster stays open in the background.
     void aBrokenFileEndsNothing()
     {
         const OwnFolder folder;
@@ -125,7 +125,7 @@ private Q_SLOTS:
         QMimeData data;
         data.setUrls({QUrl::fromLocalFile(compose)});
         QDragEnterEvent enter(QPoint(300, 300), Qt::CopyAction, &data, Qt::LeftButton, {});
-        QApplication::sendEvent(&lab.window(), &enter); // a drop goes to whoever took this
+        QApplication::sendEvent(&lab.window(), &enter); // a drop goes to the widget that accepted the drag
         QDropEvent drop(QPointF(300, 300), Qt::CopyAction, &data, Qt::LeftButton, {});
         QApplication::sendEvent(&lab.window(), &drop);
         auto* question = asked(student);
@@ -135,7 +135,7 @@ private Q_SLOTS:
         QCOMPARE(student.snapshot()->nodes.size(), std::size_t{4});
     }
 
-    /// An exercise keeps the steps that are done, but not what somebody writes in the current one.
+    /// An exercise saves its completed steps, but not the edits in the current step.
     void anExerciseAsksForItsStep()
     {
         LabWindow lab;
@@ -150,11 +150,11 @@ private Q_SLOTS:
         question->findChild<QPushButton*>(QStringLiteral("yes"))->click();
         QVERIFY(!lab.window().isInLab());
         lab.window().openLab(QStringLiteral("silence-sync"), {});
-        lab.window().goHome(); // nothing was written
+        lab.window().goHome(); // there are no edits
         QVERIFY(!lab.window().isInLab());
     }
 
-    /// What was written for a step that the lab then solves would undo the solution at the next restart.
+    /// Otherwise the edits would undo the solution at the node's next restart.
     void aSolutionTakesThePlaceOfWhatIsWritten()
     {
         LabWindow lab;
@@ -170,7 +170,7 @@ private Q_SLOTS:
         QVERIFY(!editor(lab)->text().contains(QStringLiteral("45s")));
     }
 
-    /// A new flag waits for a restart, so the button for it is in sight, also below the notes of a simulated node.
+    /// A new flag needs a restart, so the button must be visible even below the notes of a simulated node.
     void theButtonsBelowTheFlagsAreInSight()
     {
         QSettings().setValue(QStringLiteral("details"), false);
@@ -192,7 +192,7 @@ private Q_SLOTS:
         QVERIFY(isWhole);
     }
 
-    /// What a killed program has left goes with the next start; those of others that run stay.
+    /// Folders left by a killed process are removed at the next start. Those of running processes stay.
     void leftoversGo()
     {
         const QTemporaryDir folder;
@@ -228,7 +228,7 @@ private:
             student.story());
     }
 
-    /// Typed, and not loaded.
+    /// Sets group_wait to 45s in the editor of alertmanager-1, without reloading the node.
     static void writeWait(LabWindow& lab, Student& student)
     {
         lab.page().select(QStringLiteral("alertmanager-1"));
@@ -238,7 +238,7 @@ private:
         editor(lab)->replaceText(editor(lab)->text().replace(wait, QStringLiteral("group_wait: 45s")));
     }
 
-    /// A question or a message; those for a folder are for answerWith().
+    /// Waits for a modal dialog other than a file dialog. Returns nullptr on timeout.
     static QWidget* asked(Student& student)
     {
         const auto question = [] {
@@ -249,7 +249,7 @@ private:
         return question();
     }
 
-    /// The next question for a folder.
+    /// Creates the folder `path` and chooses it in the next file dialog that opens.
     void answerWith(const QString& path)
     {
         QDir().mkpath(path);

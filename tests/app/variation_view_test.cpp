@@ -1,4 +1,4 @@
-// A step's slider and a “What if” in the calm view, and a step that waits until it is shown.
+// Tests a step's slider and “What if” variations in the view without details, and that a step waits until it is shown.
 
 #include "app/lab_window.h"
 #include "gui/views/sequence/step_story_view.h"
@@ -21,7 +21,7 @@ class VariationViewTest : public QObject {
         return label ? label->text() : QString();
     }
 
-    /// Until the guide shows this step as done, or the result.
+    /// Clicks the guide's next step button until the widget `objectName` appears.
     static void readUpTo(test::Student& student, const QString& objectName)
     {
         while (!student.find(objectName) && !QTest::currentTestFailed()) {
@@ -81,7 +81,7 @@ private Q_SLOTS:
         QTest::newRow("ghost") << "repair";
     }
 
-    /// On a laptop, and below the answers to the student's own predictions.
+    /// Uses a laptop-sized window, with the results of the student's predictions above the slider.
     static void theSliderIsInSight()
     {
         QFETCH(const QString, step);

@@ -1,4 +1,4 @@
-// The past of a run: what is shown of a moment is what was there, and it stays within its room.
+// Tests that ViewHistory reproduces the state of a run at any past time and stays within its memory limit.
 
 #include "app/sample_snapshot.h"
 #include "gui/inspector/pages/group_cards.h"
@@ -54,7 +54,7 @@ private Q_SLOTS:
             QTest::addRow("×%g", speed) << speed;
     }
 
-    /// One Alertmanager gets a silence, the other hears of it 27 ms later; both are asked somewhat after that.
+    /// One Alertmanager creates a silence and the other receives it 27 ms later. Both are polled some time after that.
     void anEffectIsNotShownBeforeItsEvent()
     {
         QFETCH(double, speed);
@@ -124,7 +124,7 @@ private Q_SLOTS:
             !PastMoment(recording, noEvents, begin + 1s).answer(QStringLiteral("alertmanager-2"), "/api/v2/silences"));
     }
 
-    /// Answers that change all the time and do not compress: as much as can come.
+    /// Uses the worst case: incompressible responses that change with every snapshot.
     void staysWithinItsRoom()
     {
         ViewHistory recording;
@@ -148,7 +148,7 @@ private Q_SLOTS:
         QVERIFY(recording.bytes() > ViewHistory::bytesMax / 2);
         QVERIFY(recording.begin() > begin);
         QCOMPARE(recording.end(), snapshot.now);
-        // The earliest moment that is left is whole.
+        // The earliest retained snapshot is complete.
         QCOMPARE(recording.at(recording.begin())->nodes.size(), snapshot.nodes.size());
         QVERIFY(recording.answer("prometheus-1", "/api/v1/targets", recording.begin()));
     }

@@ -1,6 +1,6 @@
 #pragma once
 
-// How the window's tests wait: for a condition, and never for a time.
+// Helpers that let GUI tests wait for a condition instead of a fixed time.
 
 #include "gui/kit/widgets/settled_layout.h"
 
@@ -12,17 +12,18 @@
 
 namespace halab::test {
 
-/// In milliseconds. It only ends a test that hangs, so it is long enough for any machine.
+/// Only serves to end a hanging test, so it is long enough for any machine.
 inline constexpr int patience = 120'000;
 
+/// Processes events until `condition` holds. Returns false on timeout.
 inline bool waitFor(const std::function<bool()>& condition) { return QTest::qWaitFor(condition, patience); }
 
-/// Notices when any widget comes, goes or changes its place.
+/// Detects when any widget is shown, hidden, moved or resized.
 class Movements : public QObject {
 public:
     Movements() { QCoreApplication::instance()->installEventFilter(this); }
 
-    /// Whether there was one since the last call.
+    /// Returns true if a widget has changed since the last call.
     bool take() { return std::exchange(m_isSeen, false); }
 
 protected:
@@ -38,11 +39,11 @@ private:
     bool m_isSeen = false;
 };
 
-/// Carries out what widgets and layouts have put off, until nothing moves any more. It paints nothing.
-/// Student::rest() also waits for the answers of a lab.
+/// Processes deferred widget and layout events until no widget changes any more. Does not paint or wait for responses
+/// from a lab; Student has a function that also waits for those.
 inline void comeToRest()
 {
-    constexpr int roundsMax = 100; // more is a layout that never rests
+    constexpr int roundsMax = 100; // a layout that needs more never settles
     Movements movements;
     for (int round = 0; round < roundsMax; ++round) {
         for (const auto type : {QEvent::MetaCall, QEvent::PolishRequest, QEvent::DeferredDelete})

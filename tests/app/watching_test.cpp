@@ -1,4 +1,4 @@
-// A cluster that runs in another process is watched in the window: the same panes as of a lab, and nothing can be done.
+// Tests watching a cluster that runs in another process: the window shows the same panes as for a lab, read-only.
 
 #include "app/lab_window.h"
 #include "gui/inspector/panel/inspector_panel.h"
@@ -38,7 +38,7 @@ private Q_SLOTS:
     void initTestCase()
     {
         LabWindow::useOwnSettings();
-        qputenv("XDG_DATA_HOME", m_data.path().toLocal8Bit()); // twins are written there
+        qputenv("XDG_DATA_HOME", m_data.path().toLocal8Bit()); // cluster copies are written there
         m_lab = std::make_unique<LabWindow>();
         m_student = std::make_unique<Student>(m_lab->window());
         m_cluster.start(qEnvironmentVariable("HALAB_BIN_DIR") + QStringLiteral("/halab"),
@@ -55,7 +55,8 @@ private Q_SLOTS:
             m_options.servers.push_back(running::readAddress(found.next().captured(2).toStdString()).value());
         QCOMPARE(m_options.servers.size(), std::size_t{4});
         m_lab->window().running().open(m_options);
-        QVERIFY(!page().findChild<QPushButton*>(QStringLiteral("rehearse"))->isEnabled()); // nobody has answered yet
+        // no server has responded yet
+        QVERIFY(!page().findChild<QPushButton*>(QStringLiteral("rehearse"))->isEnabled());
         m_lab->pictures(QStringLiteral("watching-connecting"));
     }
 
@@ -90,7 +91,7 @@ private Q_SLOTS:
 
     void nothingCanBeDone()
     {
-        const auto now = snapshot(); // the next one comes meanwhile
+        const auto now = snapshot(); // hold a reference, because newer snapshots replace it
         const auto holder = std::ranges::find_if(now->nodes,
             [](const auto& node) { return node.kind == lab::NodeKind::Alertmanager && node.alertsFiring > 0; });
         QVERIFY(holder != now->nodes.end());
@@ -130,7 +131,8 @@ private Q_SLOTS:
     {
         auto& window = m_lab->window();
         auto* drill = window.drill().page();
-        drill->setOptions({.kinds = {lab::drill::Failure::Kind::ZoneOff}}); // it has none: this class must not compute
+        // the cluster has no zones, so this real-time test runs no CPU-heavy drill
+        drill->setOptions({.kinds = {lab::drill::Failure::Kind::ZoneOff}});
         m_student->click(page().findChild<QPushButton*>(QStringLiteral("drillWatched")));
         QVERIFY(waitFor([&] { return drill->isVisible() && drill->news().scenario; }));
         QVERIFY(!drill->news().scenario->alerts.empty());
@@ -138,7 +140,7 @@ private Q_SLOTS:
         QVERIFY(page().isVisible() && page().link().snapshot());
     }
 
-    /// One click: the servers as a cluster of one's own, which runs, and says what is different there.
+    /// One click copies the watched servers into a running lab cluster, which lists how it differs from them.
     void aFailureIsRehearsed()
     {
         m_student->click(page().findChild<QPushButton*>(QStringLiteral("rehearse")));
@@ -151,7 +153,7 @@ private Q_SLOTS:
         };
         const auto* fault = page().findChild<WrapLabel*>(QStringLiteral("copyFault"));
         QVERIFY2(waitFor(runs), qPrintable(fault->text() + QString::fromUtf8(m_student->story())));
-        QVERIFY(!page().link().snapshot()); // the running servers are left alone
+        QVERIFY(!page().link().snapshot()); // the real servers are no longer polled
         const auto* notes = m_lab->page().findChild<WrapLabel*>(QStringLiteral("clusterNotes"));
         QVERIFY(notes->isVisible());
         QVERIFY2(notes->text().remove(QChar(0x200B)).contains(QStringLiteral("does not report its flags")),
@@ -176,7 +178,7 @@ private Q_SLOTS:
         m_lab->pictures(QStringLiteral("watching-gone"));
         m_student->key(Qt::Key_Escape);
         QVERIFY(!page().isVisible());
-        QVERIFY(!page().link().snapshot()); // nobody is asked any more
+        QVERIFY(!page().link().snapshot()); // polling has stopped
         m_lab->picture(QStringLiteral("watching-home"));
     }
 

@@ -1,5 +1,5 @@
-// The window fits any screen and any size of text: panes fold behind tabs, nothing is clipped, and it comes back as it
-// was.
+// Tests that the window fits any screen and text size: panes collapse into tabs, nothing is clipped, and the geometry
+// is restored.
 
 #include "app/clipped.h"
 #include "app/lab_window.h"
@@ -71,7 +71,7 @@ private Q_SLOTS:
         placeWindow(window);
         QCOMPARE(window.geometry(), left);
         QSettings().setValue(
-            QStringLiteral("window/place"), QRect(90'000, 90'000, 900, 600)); // of a screen that has gone
+            QStringLiteral("window/place"), QRect(90'000, 90'000, 900, 600)); // on a screen that is no longer connected
         placeWindow(window);
         QVERIFY(screen.contains(window.geometry()));
     }
@@ -87,13 +87,13 @@ private Q_SLOTS:
         QTest::newRow("laptop-125") << QSize(1366, 768) << 1.25 << int(Fold::Inspector);
         QTest::newRow("small-150") << QSize(1024, 640) << 1.5 << int(Fold::Pages);
         QTest::newRow("large-200") << QSize(1440, 900) << 2.0 << int(Fold::Pages);
-        // QT_FONT_DPI=200 makes everything twice as large: what is left of a screen are these sizes.
+        // QT_FONT_DPI=200 doubles all sizes, which leaves these logical screen sizes.
         QTest::newRow("large-dpi-200") << QSize(692, 432) << 1.0 << int(Fold::Pages);
         QTest::newRow("small-dpi-200") << QSize(492, 307) << 1.0 << int(Fold::Everything);
         QTest::newRow("small-200") << QSize(1024, 640) << 2.0 << int(Fold::Everything);
     }
 
-    /// Each fold with each of its pages: all is there, nothing is clipped.
+    /// At each collapse level, every page can be shown and nothing is clipped.
     void panesFoldByLetters()
     {
         QFETCH(QSize, size);
@@ -118,7 +118,7 @@ private Q_SLOTS:
         }
     }
 
-    /// Ctrl + makes the text larger, and with it the panes fold; what is being written goes on.
+    /// Ctrl++ enlarges the text and collapses the panes, without interrupting typing.
     void textSizeByKeys()
     {
         LabWindow lab({1366, 768});
@@ -135,7 +135,7 @@ private Q_SLOTS:
         for (int i = 0; i < 9; ++i)
             student.key(Qt::Key_Plus, Qt::ControlModifier);
         QCOMPARE(Theme::letter(), 2 * usual);
-        QCOMPARE(QFontInfo(field->font()).pixelSize() > usual, true); // it had a font of its own
+        QCOMPARE(QFontInfo(field->font()).pixelSize() > usual, true); // although the field has a custom font
         QCOMPARE(QSettings().value(QStringLiteral("textSize")).toInt(), 200);
         QVERIFY(lab.page().panes()->fold() != Fold::Nothing);
         QVERIFY(field->isVisible() && field->hasFocus());
@@ -152,7 +152,7 @@ private Q_SLOTS:
         lab.picture(QStringLiteral("text-80"));
     }
 
-    /// Where the inspector waits behind its tab: the second click on a node opens it, Esc closes it.
+    /// A second click on a node opens the collapsed inspector, and Esc closes it.
     void theInspectorWaitsAtTheEdge()
     {
         LabWindow lab({1024, 640});
@@ -170,13 +170,13 @@ private Q_SLOTS:
         QVERIFY(!inspector->isVisible());
         student.click(lab.page().panes()->edge());
         QVERIFY(inspector->isVisible());
-        lab.window().resize(1440, 900); // there is room again
+        lab.window().resize(1440, 900); // the inspector fits again
         QVERIFY(inspector->isVisible() && !lab.page().panes()->edge()->isVisible());
         lab.window().resize(1024, 640);
         QVERIFY(lab.page().panes()->edge()->isVisible());
     }
 
-    /// F6 goes guide, tabs, page; Ctrl and a number lead to a page at once.
+    /// F6 cycles through the guide, the tabs and the page. Ctrl+digit opens a page directly.
     void keysInASmallWindow()
     {
         Theme::instance().setTextScale(1.5);

@@ -1,4 +1,4 @@
-// The badge in a lab's head: which world its nodes live in, and the way into another one.
+// Tests the badge in the lab header, which shows the world that the nodes run in and lets the user switch worlds.
 
 #include "app/lab_window.h"
 #include "gui/session/lab_controller.h"
@@ -65,7 +65,7 @@ private Q_SLOTS:
         QCOMPARE(wanted.first().first().value<std::string>(), std::string("binaries"));
     }
 
-    /// This exercise asks for no release, so that any Prometheus will do.
+    /// This exercise requires no particular release, so any installed Prometheus works.
     void aLabGoesOnWithThem()
     {
         if (QStandardPaths::findExecutable(QStringLiteral("prometheus")).isEmpty())

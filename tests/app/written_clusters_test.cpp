@@ -1,5 +1,5 @@
-// Folders that the program writes for people's files: the same files lead to the same folder, and what somebody has
-// changed in one stays.
+// Tests the cluster folders generated from a user's files: the same files map to the same folder, and a folder that the
+// user has edited is not overwritten.
 
 #include "app/own_cluster_files.h"
 #include "common/open_cluster.h"
@@ -56,6 +56,7 @@ private Q_SLOTS:
     }
 
 private:
+    /// Opens `path` as a cluster and returns the generated folder, or "error: …".
     static QString opened(const QString& path)
     {
         const auto folder = app::openAsCluster({path.toStdString()}, nullptr);

@@ -1,4 +1,5 @@
-// Zips in the window and on the command line, and files that come without their folder.
+// Tests opening zip archives in the window and on the command line, and opening a file without the files that it refers
+// to.
 
 #include "app/lab_window.h"
 #include "app/own_cluster_files.h"
@@ -90,7 +91,7 @@ private Q_SLOTS:
         for (const auto& [path, text] : deploy::buildCluster({}).files)
             saved.write(QString::fromStdString(path), QByteArray::fromStdString(text));
         lab.window().files().open({downloads.write("saved.zip", zipOfFolder(saved.path(), "cluster-2/"))});
-        auto* question = lab.window().findChild<OpeningDialog*>(); // as for any lab from elsewhere
+        auto* question = lab.window().findChild<OpeningDialog*>(); // every external lab needs a confirmation
         QVERIFY(question);
         question->accept();
         QVERIFY(student.waitFor([] { return RecentClusters::openable().front().title == u"cluster-2"; }));
@@ -162,7 +163,7 @@ private Q_SLOTS:
         QVERIFY(note->isVisible());
         QVERIFY2(note->text().startsWith("2 files are missing: drop the whole folder."), qPrintable(note->text()));
         lab.pictures("cluster-missing-files");
-        lab.window().files().open({compose}); // its files lie beside it
+        lab.window().files().open({compose}); // the referenced files are next to this copy
         QVERIFY(!note->isVisible());
     }
 

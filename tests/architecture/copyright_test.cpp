@@ -1,4 +1,5 @@
-// resources/copyright names the holder of every notice in the sources, for the file that carries it.
+// Checks that resources/copyright lists the holder of every copyright notice in the sources, for the file that contains
+// it.
 
 #include "support/registry.h"
 
@@ -11,13 +12,13 @@
 
 namespace copyright_notices {
 
-/// A paragraph "Files" of Debian's format.
+/// A "Files" paragraph in Debian's copyright format.
 struct Claim {
     QStringList patterns;
     QStringList holders; ///< without their years
 };
 
-/// With the lines that continue it.
+/// Returns the value of the field `name`, including its continuation lines.
 QString fieldOf(const QString& paragraph, const QString& name)
 {
     const QRegularExpression field("^" + name + ":(.*(?:\\n .*)*)", QRegularExpression::MultilineOption);
@@ -36,7 +37,7 @@ QList<Claim> claimsIn(const QString& text)
     return out;
 }
 
-/// The last paragraph that matches counts, and a star also stands for slashes.
+/// Returns the copyright holders listed for `path`. The last matching paragraph wins, and `*` also matches slashes.
 QStringList holdersOf(const QString& path, const QList<Claim>& claims)
 {
     const auto fits = [&](const QString& pattern) {
@@ -50,9 +51,11 @@ QStringList holdersOf(const QString& path, const QList<Claim>& claims)
     return out;
 }
 
+/// Returns "path: notice" for each copyright notice in `text` whose holder is not listed for `path`.
 QStringList unnamedNotices(const QString& path, const QString& text, const QList<Claim>& claims)
 {
-    // A sign and a year, or the word and a sign, a year or a name. "<year>" in a licence's own example is none.
+    // Matches the copyright sign followed by a year, or the word followed by the sign, a year or a name. The
+    // placeholder "<year>" in a licence's example does not match.
     static const QRegularExpression notice("(?:(?i:copyright:?|\\(c\\)|©) *(?:19|20)[0-9]{2}|"
                                            "(?i:copyright +(?:\\(c\\)|©)) *\\w|Copyright +[A-Z]|CopyrightText[:]).*");
     QStringList out;
@@ -70,7 +73,7 @@ QString textOf(const QString& path)
     return file.open(QIODevice::ReadOnly) ? QString::fromUtf8(file.readAll()) : QString();
 }
 
-/// All files but those of git, of builds and of editors. An archive of the sources has no git that could list them.
+/// Returns all files except those of git, builds and editors. Does not use git, which a source archive lacks.
 QStringList sourcesIn(const QDir& root)
 {
     const QStringList others{".git", ".cache", ".idea", ".vscode", "build", "data"};
@@ -110,7 +113,7 @@ private Q_SLOTS:
         QVERIFY2(unnamed.isEmpty(), qPrintable("resources/copyright does not name:\n" + unnamed.join('\n')));
     }
 
-    // The rows write @ for the word, so that this file carries no notice itself.
+    // The rows abbreviate the word "copyright" as @, so that this file contains no notice itself.
     void plantedNoticesAreFound_data()
     {
         QTest::addColumn<QString>("path");

@@ -14,12 +14,13 @@
 
 namespace marked_texts {
 
+/// A string literal that is marked for translation.
 struct Marked {
-    QString context; ///< empty where it is that of the surrounding class
+    QString context; ///< empty if the context is the enclosing class
     QString text;
 };
 
-/// The value of string literals that stand side by side.
+/// Returns the concatenated and unescaped value of adjacent string literals.
 QString valueOf(const QString& literals)
 {
     QString out;
@@ -50,7 +51,7 @@ QList<Marked> markedIn(const QString& source)
     return out;
 }
 
-/// The contexts in which a file of translations has each text.
+/// Maps each source text of a .ts file to the contexts in which it occurs.
 QMap<QString, QSet<QString>> contextsByText(const QByteArray& translations)
 {
     QMap<QString, QSet<QString>> out;

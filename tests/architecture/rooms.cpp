@@ -9,11 +9,11 @@ namespace halab::test {
 
 namespace {
 
-/// From the ground up. A line is a floor: its folders, and the files that stand beside folders, by their names. Those
-/// of one floor do not know each other.
+/// The layers of one module, lowest first. A layer lists subfolders and the stems of top-level files. Entries of the
+/// same layer must not include each other.
 struct Room {
-    std::string_view folder; ///< "engine/lab/"
-    std::string_view prefix; ///< of its headers: "lab/"
+    std::string_view folder; ///< relative to the source root, e.g. "engine/lab/"
+    std::string_view prefix; ///< e.g. "lab/"
     std::vector<std::vector<std::string_view>> floors;
 };
 
@@ -69,7 +69,8 @@ const std::vector<Room>& rooms()
     return all;
 }
 
-/// "gui/shell/lab_page.cpp" → "window"; "server.h" → "server".
+/// Returns the first folder of `path`, or the stem of a bare file name: "gui/shell/lab_page.cpp" → "gui", "server.h" →
+/// "server".
 std::string_view partOf(std::string_view path)
 {
     const auto slash = path.find('/');

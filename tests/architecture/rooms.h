@@ -1,13 +1,14 @@
 #pragma once
 
-// The order of the folders within a room of the house: each includes only from those below it.
+// Checks the layering of the folders within a module: each may include only from lower layers.
 
 #include <string>
 #include <string_view>
 
 namespace halab::test {
 
-/// What is wrong with an include; empty = nothing. `path` is that of the including file, "app/gui/shell/lab_page.cpp".
+/// Describes how including `header` violates the layering, or returns an empty string. `path` is the including file,
+/// e.g. "app/gui/shell/lab_page.cpp".
 std::string checkRoom(std::string_view path, std::string_view header);
 
 } // namespace halab::test

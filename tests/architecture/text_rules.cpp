@@ -7,11 +7,12 @@ namespace halab::test {
 
 namespace {
 
-/// Words that may stand in a few files only, because these are the function that all others go through.
+/// Output APIs that only the files implementing a sanitizer may use.
 struct Door {
-    std::string_view folder; ///< where the rule holds
+    std::string_view folder; ///< the folder that the rule applies to
     std::vector<std::string_view> words;
-    std::vector<std::string_view> allowed; ///< paths, by how they begin
+    std::vector<std::string_view> allowed; ///< path prefixes of the exempt files
+    /// What to use instead, for the violation message.
     std::string_view instead;
 };
 
@@ -40,14 +41,15 @@ bool isAllowed(std::string_view path, const std::vector<std::string_view>& allow
     return std::any_of(allowed.begin(), allowed.end(), [&](std::string_view one) { return path.starts_with(one); });
 }
 
-/// What puts a text before somebody's eyes, or reads it out.
+/// Qt functions and classes that display a text or pass it to a screen reader.
 constexpr std::string_view displays[] = {"setText", "setToolTip", "setWindowTitle", "setAccessibleName",
     "setAccessibleDescription", "setPlainText", "setPlaceholderText", "setStatusTip", "setWhatsThis", "setTitle",
     "setInformativeText", "setDetailedText", "showText", "drawText", "addItem", "addAction", "addMenu", "QLabel",
     "QPushButton", "QMessageBox::warning", "QMessageBox::information", "QMessageBox::question",
     "QMessageBox::critical"};
 
-/// Where a & marks a letter, only words of our own may stand without shownName().
+/// Returns true if `statement` creates an action, menu or button whose label comes from neither tr() nor
+/// sanitizeLabel(). Qt would treat an & in such a label as a mnemonic.
 bool hasForeignMnemonic(std::string_view statement)
 {
     static constexpr std::array<std::string_view, 4> calls{
@@ -58,13 +60,13 @@ bool hasForeignMnemonic(std::string_view statement)
         if (at == std::string_view::npos)
             return false;
         auto text = statement.substr(at + call.size());
-        if (text.starts_with(' ')) // it begins on a line of its own
+        if (text.starts_with(' ')) // the argument starts on a new line
             text.remove_prefix(1);
         return std::ranges::none_of(ours, [&](std::string_view one) { return text.starts_with(one); });
     });
 }
 
-/// Labels of our own that come from a table or a parameter.
+/// Files that are exempt from the label check, because they pass our own labels through a table or a parameter.
 constexpr std::string_view ownLabels[] = {"app/gui/kit/widgets/tab_strip.cpp", "app/gui/kit/widgets/card_widget.cpp",
     "app/gui/shell/fault_menu.cpp", "app/gui/workspace/panes/time_buttons.cpp", "app/gui/shell/language_menu.cpp",
     "app/gui/views/accessibility/accessibility_menu.cpp"};
@@ -134,8 +136,8 @@ std::vector<Violation> checkTexts(std::string_view path, std::string_view text)
     }
     if (path.starts_with("app/"))
         checkDisplays(path, lines, violations);
-    // The pages of nodes are embedded as they are; a mail's body comes from html/template, which escapes; the
-    // receiver's page is made in its inbox.
+    // The nodes' web pages are static, a mail body is escaped by html/template, and the receiver's page is rendered by
+    // its inbox.
     const std::vector<std::string_view> escapesElsewhere{"engine/alertmanager/api/assets.cpp",
         "engine/prometheus/api/web_pages.cpp", "engine/alertmanager/notify/mail/message.cpp",
         "engine/receiver/receiver.cpp", "engine/host/web/static_files.cpp"};

@@ -1,12 +1,12 @@
 #pragma once
 
-// Texts from outside stay texts wherever they come out. Each place of output has one function for that; this finds the
-// code that goes past it.
+// Finds code that outputs untrusted text without sanitizing it. Each kind of output has one sanitizer that all code
+// must use:
 //
 //   a terminal           app/common/terminal.h
 //   a widget, a tooltip  app/gui/kit/widgets/shown_text.h
 //   a lab's markup       app/gui/kit/widgets/markup.h
-//   a page of a node     escapeHtml (engine/base/html.h); in scripts textContent
+//   a node's web page    escapeHtml (engine/base/html.h); textContent in scripts
 //   a report             escapeXml (engine/base/html.h)
 //   a log                appendLogfmt, json::Writer (engine/base)
 
@@ -14,7 +14,7 @@
 
 namespace halab::test {
 
-/// All violations of one file, C++ or JavaScript.
+/// Returns all violations in the C++ or JavaScript file `path`, whose content is `text`.
 std::vector<Violation> checkTexts(std::string_view path, std::string_view text);
 
 } // namespace halab::test

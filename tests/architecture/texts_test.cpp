@@ -6,7 +6,7 @@
 
 using halab::test::checkTexts;
 
-/// Each place where texts come out has one function for them, and nothing goes past it.
+/// Checks that no source file bypasses the sanitizer of an output channel.
 class TextsTest : public QObject {
     Q_OBJECT
 
@@ -37,7 +37,7 @@ private Q_SLOTS:
         QVERIFY2(broken.isEmpty(), qPrintable("\n" + broken.join('\n')));
     }
 
-    // A checker that finds nothing proves nothing: here it must find what was planted.
+    // Tests the checker itself with deliberate violations.
     void plantedViolationsAreFound_data()
     {
         rows();

@@ -1,4 +1,6 @@
-// No test sleeps and hopes. It waits for a condition, with a deadline. Where a duration is what the test puts in, such
+// Checks that no test sleeps for a fixed time instead of waiting for a condition with a deadline. If the duration is
+// test input, as for a deliberately slow server, a comment on that line must say so: `// the input: a finger is held
+// this long`.
 // as a server that is slow on purpose, a comment on that line says so: `// the input: a finger is held this long`.
 
 #include "architecture/source_rules.h"
@@ -11,10 +13,10 @@
 class WaitsTest : public QObject {
     Q_OBJECT
 
-    /// The numbers of the lines that have a fixed wait and do not say why.
+    /// Returns the 1-based numbers of the lines that have a fixed wait without a justifying comment.
     static QList<int> fixedWaits(const QString& text)
     {
-        // qWait(0) has no duration: it only lets events through.
+        // qWait(0) is allowed, because it only processes events.
         static const QRegularExpression wait(
             "\\b(qWait|qSleep|sleep_for|sleep_until|nanosleep|[mu]?sleep)\\s*\\((?!0\\))");
         static const QRegularExpression reason("// the input: \\S");
@@ -47,12 +49,12 @@ private Q_SLOTS:
                 found << QString("%1:%2").arg(path).arg(line);
         }
         QVERIFY2(files > 50, "no tests found: set HALAB_SOURCE_DIR");
-        for (const auto& place : found) // one by one, since QtTest cuts a long message
+        for (const auto& place : found) // one by one, because QtTest truncates long messages
             qWarning("%s: a fixed wait", qPrintable(place));
         QVERIFY2(found.isEmpty(), "Wait for a condition, or say on that line why not: // the input: ...");
     }
 
-    // A checker that finds nothing proves nothing: here it must find what was planted.
+    // Tests the checker itself with deliberate fixed waits.
     void plantedWaits_data()
     {
         QTest::addColumn<QString>("text");

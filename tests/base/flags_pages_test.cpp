@@ -3,7 +3,7 @@
 
 using namespace halab;
 
-/// What a program prints of its flags for others than people at a prompt: for shells and for `man`.
+/// Tests the shell completions and the man page that Flags generates.
 class FlagsPagesTest : public QObject {
     Q_OBJECT
 
@@ -36,18 +36,18 @@ private Q_SLOTS:
         row("", "first\tA title\n");
         row("fi", "first\tA title\n");
         row("x", "");
-        row("one ", "after-one\tA title\n"); // the words before count
+        row("one ", "after-one\tA title\n"); // earlier arguments are taken into account
         row("--solve one ", "after-one\tA title\n"); // a boolean takes no value
-        row("--le", "--level\tHow much to print\n"); // the first sentence
+        row("--le", "--level\tHow much to print\n"); // only the first sentence of the help
         row("--level ", "debug\t\ninfo\t\n");
         row("--level d", "debug\t\n");
         row("--level=d", "--level=debug\t\n");
         row("--solve=", "");
-        row("--file ", ""); // then the shell offers files
+        row("--file ", ""); // the shell falls back to file names
         row("--c", "--compress\tCompress.\n");
-        row("--no-c", "--no-compress\tTurn off: Compress.\n"); // only what changes something
+        row("--no-c", "--no-compress\tTurn off: Compress.\n"); // --no- is offered only if it changes the default
         row("--no-s", "");
-        row("--bogus ", "first\tA title\n"); // that it is wrong is said when the line is run
+        row("--bogus ", "first\tA title\n"); // an unknown flag is reported only when the command runs
     }
     void completes()
     {

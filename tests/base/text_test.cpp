@@ -39,7 +39,7 @@ private Q_SLOTS:
     void replaces()
     {
         std::string text = "a-a-";
-        replaceAll(text, "a", "aa"); // what it has written it does not read again
+        replaceAll(text, "a", "aa"); // the replacement is not searched again
         QCOMPARE(text, std::string("aa-aa-"));
         replaceAll(text, "", "x");
         QCOMPARE(text, std::string("aa-aa-"));

@@ -1,9 +1,9 @@
-// Clocks in time zones: Qt's on this machine, and the reader of zone files that a browser's page has instead.
+// Tests both time zone backends: Qt's on the desktop, and the zone file reader of the browser build.
 
 #include "base/timezone.h"
 #include "support/registry.h"
 
-#define zones page_zones // its functions beside those of the desktop
+#define zones page_zones // avoids a clash with the desktop backend
 #include "host/browser/zones.cpp" // NOLINT(bugprone-suspicious-include)
 #undef zones
 
@@ -34,7 +34,7 @@ private Q_SLOTS:
         QTEST(local.hoursInMonth, "hoursInMonth");
     }
 
-    /// Each half month from 1970 to 2037.
+    /// Each zone is sampled every 15 days from 1970 to 2037.
     void aPageReadsTheSameClocks_data()
     {
         QTest::addColumn<QString>("zone");

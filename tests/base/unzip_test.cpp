@@ -1,4 +1,4 @@
-// Zips from outside: what comes out of them, and what is refused.
+// Tests extracting untrusted zip archives and rejecting invalid ones.
 
 #include "base/unzip.h"
 #include "base/zip.h"
@@ -11,7 +11,7 @@ using namespace halab;
 class UnzipTest : public QObject {
     Q_OBJECT
 
-    /// Each file holds its own name, often enough to be compressed.
+    /// Returns a zip in which each file contains its own name, repeated often enough to be compressed.
     static QByteArray zipWith(const QStringList& names)
     {
         std::vector<ZipEntry> entries;
@@ -20,7 +20,8 @@ class UnzipTest : public QObject {
         return QByteArray::fromStdString(zipOf(entries));
     }
 
-    /// With other bytes in the first entry of its directory.
+    /// Returns `zip` with `bytes` written at `offset` in the first record with `signature`. The default is a central
+    /// directory entry.
     static QByteArray changed(QByteArray zip, qsizetype at, const QByteArray& bytes, const char* record = "PK\1\2")
     {
         return zip.replace(zip.indexOf(record) + at, bytes.size(), bytes);

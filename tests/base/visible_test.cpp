@@ -5,7 +5,7 @@
 
 using namespace halab;
 
-/// Texts on their way to somebody's eyes: what steers is spelled out, what is written stays.
+/// Tests escaping text for display: control and invisible characters are escaped, and printable text is unchanged.
 class VisibleTest : public QObject {
     Q_OBJECT
 

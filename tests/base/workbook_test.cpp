@@ -1,4 +1,4 @@
-// What is in a workbook, part by part; and LibreOffice reads it, where it is installed.
+// Tests the XML parts of a generated .xlsx workbook, and that LibreOffice can read it if installed.
 
 #include "base/workbook.h"
 #include "support/registry.h"

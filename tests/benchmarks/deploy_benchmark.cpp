@@ -1,6 +1,6 @@
-// What it costs to read other people's deployments.
+// Measures the CPU time needed to read a deployment.
 //
-//     benchmark_deploy [PATH...]     without a path: 1,000 manifests of ordinary services around one monitored pair
+//     benchmark_deploy [PATH...]     default: 1,000 manifests of typical services and one HA pair
 
 #include "deploy/sources/source.h"
 #include "host/world.h"
@@ -18,7 +18,7 @@ namespace {
 
 constexpr int manifestCount = 1000;
 
-/// A Deployment, a Service, a budget and settings, as most services have them.
+/// Returns a Deployment, Service, PodDisruptionBudget or ConfigMap. Four consecutive indexes form one typical service.
 std::string manifest(int index)
 {
     const std::string name = "service-" + std::to_string(index / 4);

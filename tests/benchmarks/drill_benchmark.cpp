@@ -1,6 +1,6 @@
-// What a drill costs: one simulated run, and whole drills of a small and a large pair on two cores.
+// Measures drill performance: one simulated run, and complete drills of a small and a large HA pair on two cores.
 //
-//     benchmark_drill [run] [small] [large] [pairs]     without a word: all of them
+//     benchmark_drill [run] [small] [large] [pairs]     default: all
 
 #include "analysis/cluster/cluster_nodes.h"
 #include "benchmarks/usage.h"
@@ -22,7 +22,7 @@ namespace {
 constexpr std::size_t cores = 2;
 
 struct Size {
-    int jobs, targetsOfJob, rules; ///< beside the jobs and the three rules of the monitoring itself
+    int jobs, targetsOfJob, rules; ///< in addition to the self-monitoring jobs and their three rules
 };
 constexpr Size smallPair{.jobs = 5, .targetsOfJob = 1, .rules = 6},
     largePair{.jobs = 6, .targetsOfJob = 5, .rules = 147};
@@ -87,7 +87,7 @@ std::string jobsOf(const Size& size)
     return out;
 }
 
-/// The first of each job fires for its stopped targets.
+/// Generates the alerting rules. The first rule of each job fires when one of its targets is down.
 std::string rulesOf(const Size& size)
 {
     constexpr int rulesOfGroup = 15;
@@ -119,7 +119,7 @@ Result<lab::drill::Cluster> clusterOf(const Size& size)
     return lab::drill::Cluster{.nodes = nodes->nodes, .site = nodes->site, .notes = nodes->notes};
 }
 
-/// Twenty minutes in which a target stops and an Alertmanager is killed.
+/// Simulates twenty minutes in which a target and then an Alertmanager are killed.
 Status playOneRun(const lab::drill::Cluster& cluster)
 {
     lab::Stage stage(cluster.nodes, cluster.site);
@@ -165,7 +165,7 @@ Status measureDrill(const char* what, const Size& size, int failures)
     return {};
 }
 
-/// What the processes share is counted for each of them.
+/// Prints an upper bound of the peak memory use: shared pages are counted once per process.
 void printMemory()
 {
     rusage own{}, largestCopy{};

@@ -1,6 +1,6 @@
-// The largest cluster in the window, drawn by software at 1920 × 1080: 8 Prometheus servers, 9 Alertmanagers and 500
-// targets in 5 jobs, on 9 machines in 3 zones, with the usual intervals of production. Each job has one stand-in, as in
-// an opened deployment; with "nodes" each target is a node.
+// Measures the window with the largest supported cluster, software-rendered at 1920 × 1080: 8 Prometheus servers, 9
+// Alertmanagers and 500 targets in 5 jobs, on 9 machines in 3 zones, with production intervals. Each job has one
+// stand-in, as in an opened deployment; with "nodes", each target is a node.
 //
 //     QT_QPA_PLATFORM=offscreen benchmark_largest [loopback|simulated [nodes]]
 
@@ -94,7 +94,7 @@ void measure(const char* what, int milliseconds)
         100 * (allAfter.cpu - all.cpu) / wall, 100 * (windowAfter.cpu - window.cpu) / wall);
 }
 
-/// All of it anew, as after each change of the selection.
+/// Measures a full repaint, which every change of the selection causes.
 void measurePainting(const char* what, app::TopologyView& picture)
 {
     std::vector<double> times;
@@ -123,13 +123,13 @@ int main(int argc, char** argv)
     const bool areNodes = argc > 2;
     QDir(folder.path()).mkdir(QStringLiteral("largest"));
     writeLab(folder, areNodes);
-    app::MainWindow window(folder.path()); // as one of its own labs, which open without a question
+    app::MainWindow window(folder.path()); // as a built-in lab, so that it opens without a confirmation
     window.labs().setOptions({.runtime = argc > 1 ? argv[1] : "loopback"});
     window.resize(1920, 1080);
     window.show();
     window.openLab(QStringLiteral("largest"), {});
     constexpr int oneScrape = 15'000;
-    waitFor(3 * oneScrape); // until the news of the start has left the sequence
+    waitFor(3 * oneScrape); // until the startup events have scrolled out of the sequence diagram
     if (const auto snapshot = window.controller().snapshot(); !snapshot || !snapshot->guide.ready) {
         std::fprintf(stderr, "benchmark_largest: the cluster did not get ready\n");
         return 1;

@@ -1,7 +1,8 @@
 #pragma once
 
-// The real Alertmanager that ours is measured beside: the machine's, or the release that HALAB_LIKE names ("0.28",
-// "0.33"), as which ours then answers, too. It is looked for where the tests have it (HALAB_ORIGINALS).
+// Command lines for benchmarking our Alertmanager against the upstream one. By default the installed binary is used. If
+// HALAB_LIKE names a release ("0.28", "0.33"), its binary is taken from HALAB_ORIGINALS, as in the tests, and ours
+// emulates that release.
 
 #include <cstdlib>
 #include <string>
@@ -15,7 +16,7 @@ inline std::string environment(const char* name, const std::string& otherwise = 
     return value && *value ? value : otherwise;
 }
 
-/// The release that is asked for; empty = the machine's.
+/// Returns the release named by HALAB_LIKE, or an empty string to use the installed one.
 inline std::string comparedRelease() { return environment("HALAB_LIKE"); }
 
 inline std::vector<std::string> realAlertmanager()

@@ -1,6 +1,5 @@
-// What it takes to bring a moment of a simulated lab back: half an hour of each lab, from the opening to a run that
-// stands where it stood. First what the engine needs for it, then how long the window lets a student wait, and what its
-// own thread does meanwhile.
+// Measures how long it takes to restore a simulated lab by replaying half an hour of its journal. Reports the engine's
+// CPU time, the wall time in the window, and the CPU time of the GUI thread.
 //
 //     benchmark_past [LAB...]        (default: all)
 
@@ -30,7 +29,7 @@ namespace {
 
 QString labsFolder() { return qEnvironmentVariable("HALAB_SOURCE_DIR", QStringLiteral(".")) + QStringLiteral("/labs"); }
 
-/// A measurement that could not be made says so and ends: half a figure is none.
+/// Prints `message` and exits, because a partial measurement would be misleading.
 [[noreturn]] void giveUp(const std::string& why)
 {
     std::fprintf(stderr, "benchmark_past: %s\n", why.c_str());
@@ -55,10 +54,11 @@ void solve(lab::Session& session)
 struct Run {
     lab::journal::Journal journal;
     lab::journal::Place end;
+    /// Digest of the trace, used to verify that the replay is identical.
     std::uint64_t digest = 0;
 };
 
-/// Solved, and then left alone until half an hour has passed.
+/// Solves the lab, and then lets it idle until half an hour of lab time has passed.
 Run halfAnHour(const lab::SessionOptions& options)
 {
     auto run = lab::journal::open(options);
@@ -70,7 +70,8 @@ Run halfAnHour(const lab::SessionOptions& options)
     return {(*run)->journal(), (*run)->place(), (*run)->world().trace().digest()};
 }
 
-/// As the window does it: recorded, with all events heard, and a look at each second of the lab's time.
+/// Replays `run` as the window does: with recording, an event listener and one snapshot per second of lab time. Returns
+/// the CPU time in seconds.
 double bringBack(const std::string& lab, lab::SessionOptions options, const Run& run)
 {
     long events = 0;

@@ -1,6 +1,6 @@
-// What the past of a run costs: the exercise with five nodes in the simulated world, played by its own solution and
-// then left alone for the rest of half an hour, recorded as the window does it (25 times a second). Then how long a
-// moment of it takes to be shown again.
+// Measures the memory and CPU cost of a run's history, and the time to display a past moment. The five-node exercise is
+// solved in the simulated world and then idles for the rest of half an hour, with 25 snapshots per second as in the
+// window.
 //
 //     benchmark_recording [MINUTES]
 
@@ -38,7 +38,7 @@ std::string labFolder()
 
 double megabytes(std::size_t bytes) { return static_cast<double>(bytes) / 1e6; }
 
-/// Milliseconds from the wish to see a moment to the painted picture and the inspector's values.
+/// Returns the sorted times, in milliseconds, to seek to a moment, paint the topology and build the inspector's cards.
 std::vector<double> timesToShow(const app::ViewHistory& recording, const app::EventModel& events)
 {
     app::TopologyView picture;
@@ -46,7 +46,7 @@ std::vector<double> timesToShow(const app::ViewHistory& recording, const app::Ev
     QImage image(picture.size(), QImage::Format_ARGB32_Premultiplied);
     std::vector<double> times;
     for (int i = 0; i < momentsLookedAt; ++i) {
-        // Back and forth, as a hand does.
+        // Jump back and forth, like a user who drags the playhead.
         const auto share = (i * 37 % momentsLookedAt) / static_cast<double>(momentsLookedAt);
         const auto whole = static_cast<double>((recording.end() - recording.begin()).count());
         const auto at = recording.begin() + Duration(static_cast<Duration::rep>(whole * share));

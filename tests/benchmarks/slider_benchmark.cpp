@@ -1,4 +1,5 @@
-// How long a student waits for a value of a slider: from the lab's file to the last picture, in each timing.
+// Measures how long a student waits for the result of a slider value, from loading the lab to the last snapshot, in
+// each timing.
 //
 //     benchmark_slider LAB_FOLDER...
 

@@ -1,5 +1,5 @@
-// What the window costs while a lab is open, drawn by software at 1440 × 900: the share of a core while nothing
-// happens, the same while an alert goes its way, and the processor time of a change of theme (Ctrl+T).
+// Measures the window with an open lab, software-rendered at 1440 × 900: the CPU load while idle and while an alert is
+// delivered, and the CPU time of a theme change (Ctrl+T).
 //
 //     QT_QPA_PLATFORM=offscreen benchmark_running [LAB [NODE]]
 

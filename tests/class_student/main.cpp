@@ -1,9 +1,10 @@
-// A student of a class, for a test that needs thirty: works at random, and loses the connection now and then.
+// A simulated student for classroom tests, which start thirty of them. It reports random progress and occasionally
+// drops its connection.
 //
 //     class_student ADDRESS NAME SEED
 //
-// On standard input: "points N" finishes with these points, "lose" drops the connection and comes back. It ends
-// when the input does.
+// Commands on standard input: "points N" finishes the exercise with N points, and "lose" drops the connection and
+// rejoins. The program exits at the end of input.
 
 #include "classroom/attendance.h"
 #include "classroom/code.h"
@@ -47,9 +48,9 @@ public:
             lose();
         if (!line.starts_with(points))
             return;
-        m_work.stop(); // the teacher looks now
+        m_work.stop(); // keep the progress stable while the test checks it
         std::from_chars(line.data() + points.size(), line.data() + line.size(), m_progress.points);
-        m_progress.step = m_progress.steps; // else a run that it has finished by chance would count
+        m_progress.step = m_progress.steps; // otherwise an earlier run that finished by chance would count
         m_attendance->tell(m_progress);
     }
 
@@ -86,7 +87,7 @@ private:
             .checks = {}};
     }
 
-    /// As a cable that is pulled: nobody says goodbye.
+    /// Drops the connection without a leave message, like a pulled cable, and rejoins.
     void lose()
     {
         m_attendance.reset();

@@ -1,4 +1,5 @@
-// A whole class over the simulated network: thirty students with random work and lost connections. Nobody is lost.
+// Tests a classroom over the simulated network, with up to thirty students who make random progress and lose their
+// connections.
 
 #include "classroom/attendance.h"
 #include "classroom/classroom.h"
@@ -18,6 +19,7 @@ using namespace std::chrono_literals;
 class LessonTest : public QObject {
     Q_OBJECT
 
+    /// A student's classroom client, with a record of the callbacks that it received.
     struct Pupil {
         std::string host;
         std::unique_ptr<Attendance> attendance;
@@ -26,8 +28,8 @@ class LessonTest : public QObject {
         std::vector<Order> orders;
         int joined = 0, lost = 0, back = 0;
         bool isFrozen = false, isWatched = false;
-        int pictures = 0; ///< that were asked for
-        bool isOld = false; ///< its program knows no pictures
+        int pictures = 0; ///< how often a view of the student's lab was requested
+        bool isOld = false; ///< an older client that cannot send a view of its lab
         std::string ended;
     };
 
@@ -80,7 +82,7 @@ class LessonTest : public QObject {
             pupil.attendance->tell(pupil.progress);
         }
 
-        /// The whole answer to a request with these fields, each with its line's end.
+        /// Sends an HTTP request to the teacher and returns the raw response. Each line of `headers` ends in CRLF.
         QByteArray ask(const std::string& method, const std::string& path, const std::string& fields,
             const std::string& body) const
         {
@@ -172,7 +174,7 @@ private Q_SLOTS:
         }
         lesson.pass(Attendance::reportSoon);
         QVERIFY(lesson.isShown(pupil));
-        QCOMPARE(pupil.lost, 0); // and never too often for the teacher
+        QCOMPARE(pupil.lost, 0); // the teacher's rate limit was never exceeded
     }
 
     void theTeacherReachesEverySeat()
@@ -187,7 +189,7 @@ private Q_SLOTS:
             QVERIFY(pupil->isFrozen);
             QCOMPARE(pupil->orders.size(), std::size_t(pupil->welcome.seat <= 2));
         }
-        lesson.add(3); // who comes later waits, too
+        lesson.add(3); // a student who joins later is frozen too
         lesson.pass(2s);
         QVERIFY(lesson.pupils.back()->isFrozen);
         lesson.cut(*lesson.pupils.front(), true);
@@ -215,7 +217,7 @@ private Q_SLOTS:
         const int seconds = roster.picture()->seconds;
         lesson.pass(3s);
         QVERIFY(roster.picture()->seconds > seconds);
-        QCOMPARE(first.pictures + third.pictures, 0); // nobody else sends one
+        QCOMPARE(first.pictures + third.pictures, 0); // only the watched student sends a view
 
         roster.watch(third.welcome.seat);
         QVERIFY2(!roster.picture(), "one lab is not taken for another");
@@ -248,7 +250,7 @@ private Q_SLOTS:
         QVERIFY(lesson.isShown(pupil));
     }
 
-    /// The program was closed and opened again, and has kept the ticket.
+    /// The client was closed and reopened with its stored ticket.
     void aNewProgramSitsWhereTheOldOneSat()
     {
         Lesson lesson(2);
@@ -268,7 +270,7 @@ private Q_SLOTS:
         QVERIFY(isDone && lesson.room->roster().seats().at(before.seat).hasLeft);
     }
 
-    /// The teacher's window has crashed: who was there joins the new class by itself.
+    /// After a crash of the teacher's program, the students join the new class automatically.
     void aClassThatBeginsAnew()
     {
         Lesson lesson(30);
@@ -284,7 +286,7 @@ private Q_SLOTS:
             QVERIFY(lesson.isShown(*pupil));
     }
 
-    /// Programs say nothing of a page; browsers do, and each leaves out what it likes.
+    /// Native clients send neither Origin nor Sec-Fetch-Site. Browsers send one or both.
     void onlyTheClassesOwnPageTakesPart_data()
     {
         QTest::addColumn<QString>("host");
@@ -337,7 +339,7 @@ private Q_SLOTS:
         QTest::addColumn<QByteArray>("method");
         QTest::addColumn<QByteArray>("path");
         QTest::addColumn<QByteArray>("body");
-        QTest::addColumn<int>("bare"); ///< of a class without a page
+        QTest::addColumn<int>("bare"); ///< the status if the class does not serve the web app
         QTest::addColumn<int>("full");
         const auto row = [](const char* method, const char* path, const QByteArray& body, int bare, int full) {
             QTest::addRow("%s %s %s", method, path, body.left(20).constData())

@@ -1,4 +1,4 @@
-// What a class accepts from the network: bounded, and a text stays a text.
+// Tests the classroom protocol: message serialization, limits on untrusted input, join codes and CSV escaping.
 
 #include "base/json.h"
 #include "classroom/code.h"
@@ -121,7 +121,7 @@ private Q_SLOTS:
         QVERIFY(heard && heard->picture);
         QCOMPARE(heard->picture->nodes.size(), pictureNodesMax);
         QCOMPARE(heard->picture->nodes[0].name.size(), pictureNameBytesMax);
-        QCOMPARE(heard->picture->links.size(), pictureNodesMax); // the others lead nowhere
+        QCOMPARE(heard->picture->links.size(), pictureNodesMax); // links to dropped nodes are removed
         QCOMPARE(heard->picture->checks.size(), pictureChecksMax);
         const auto strange = reportFrom(
             R"({"ticket":"t","picture":{"seconds":-1e300,"nodes":[7,{"name":[]}],"links":[{"from":0,"to":9},{"from":-1}]}})");
@@ -130,7 +130,7 @@ private Q_SLOTS:
         QVERIFY(strange->picture->links.empty());
     }
 
-    /// What a program of before the pictures says and hears: both go on together.
+    /// Messages from versions that cannot watch a student's lab remain compatible.
     void olderProgramsTakePart()
     {
         const auto report = reportFrom(R"({"ticket":"t","seen":3,"progress":{"lab":"x","step":1,"steps":4}})");
@@ -140,7 +140,7 @@ private Q_SLOTS:
         QVERIFY(reply && reply->isFrozen && !reply->isWatched);
     }
 
-    /// Whole letters, and no line of its own.
+    /// Truncation never splits a UTF-8 character, and single-line texts lose their line breaks.
     void textsAreCutBetweenLetters()
     {
         QCOMPARE(bounded("Zoë\n", 3), std::string("Zo"));
@@ -173,7 +173,7 @@ private Q_SLOTS:
         }
     }
 
-    /// Nearly every slip is noticed; none leads to a stranger silently more often than once in two hundred.
+    /// At most 1 in 50 single-character typos may be accepted as another address.
     void aSlipIsNoticed()
     {
         const auto code = codeOf(*SocketAddress::parse("192.168.178.23:7410"));
@@ -193,14 +193,14 @@ private Q_SLOTS:
     void whereAClassIs_data()
     {
         QTest::addColumn<QString>("typed");
-        QTest::addColumn<QString>("place"); // empty: refused
+        QTest::addColumn<QString>("place"); // empty if rejected
         const auto row = [](const char* typed, const char* place) { QTest::newRow(typed) << typed << place; };
         row("10.0.0.5", "10.0.0.5:7410");
         row(" http://10.0.0.5:8000/ ", "10.0.0.5:8000");
         row("[::1]:8000", "[::1]:8000");
         row("::1", "[::1]:7410");
         row("room-5", "room-5:7410");
-        row("teachers", "teachers:7410"); // eight letters, and no code
+        row("teachers", "teachers:7410"); // eight characters, but not a join code
         row("room.example:80", "room.example:80");
         row("", "");
         row("a b", "");

@@ -1,4 +1,4 @@
-// Who is in the class, how far, and since when somebody is stuck; hours of lesson in no time.
+// Tests Roster with a fake clock: seats, progress, detection of stuck students, commands and results.
 
 #include "classroom/kept_class.h"
 #include "classroom/results.h"
@@ -12,11 +12,13 @@ using namespace std::chrono_literals;
 class RosterTest : public QObject {
     Q_OBJECT
 
+    /// A Roster with a manual clock. It issues the tickets "t1", "t2" and so on.
     struct Class {
         Time now = Time{std::chrono::seconds{1'767'225'600}};
         int tickets = 0;
         Roster roster{{"lose-one-prometheus", "classroom", 0}, [this] { return "t" + std::to_string(++tickets); }};
 
+        // Returns the student's ticket, or an empty string if the roster rejects the request.
         std::string join(const std::string& name, const std::string& ticket = {})
         {
             const auto welcome = roster.join({.name = name, .ticket = ticket}, now);
@@ -79,7 +81,7 @@ private Q_SLOTS:
         QVERIFY(!room.roster.report({.ticket = "nobody", .progress = {}}, room.now));
     }
 
-    /// The first answer was late, and the student's program did not wait for it.
+    /// The first response was late, so the client timed out and retried.
     void whoAsksTwiceHasOneSeat()
     {
         Class room;
@@ -89,8 +91,8 @@ private Q_SLOTS:
         QCOMPARE(ask("", "a"), 1);
         QCOMPARE(ask("", "a"), 1);
         QCOMPARE(ask("of another class", "a"), 1);
-        QCOMPARE(ask("", "b"), 2); // somebody else of that name
-        QCOMPARE(ask("", ""), 3); // older programs say nothing
+        QCOMPARE(ask("", "b"), 2); // another student with the same name
+        QCOMPARE(ask("", ""), 3); // older clients send no attempt ID
         QCOMPARE(ask("", ""), 4);
         room.roster.remove(1);
         QCOMPARE(ask("", "a"), 5);
@@ -102,7 +104,7 @@ private Q_SLOTS:
         const auto first = room.join("Anna"), second = room.join("Anna");
         QCOMPARE(room.seat(2).name, std::string("Anna (2)"));
         room.join("Anna", second);
-        QCOMPARE(room.seat(2).name, std::string("Anna (2)")); // who comes back has corrected nothing
+        QCOMPARE(room.seat(2).name, std::string("Anna (2)")); // rejoining with the same name changes nothing
         room.join("Anne", first);
         QCOMPARE(room.seat(1).name, std::string("Anne"));
         room.join("Anne", second);
@@ -110,7 +112,6 @@ private Q_SLOTS:
         QCOMPARE(room.roster.seats().size(), std::size_t{2});
     }
 
-    /// What was done in one exercise is not told of the next one.
     void eachExerciseHasItsOwn()
     {
         Class room;
@@ -136,7 +137,7 @@ private Q_SLOTS:
         QVERIFY(QString::fromStdString(resultsOf(room.roster)).contains(u"1,Anna,y,1,3,0,5,0,1\r\n"));
     }
 
-    /// The teacher's program has ended by mistake: seats, results and names are there again.
+    /// Seats, results and names are restored after the teacher's program was closed by accident.
     void aClassGoesOn()
     {
         Class before;
@@ -184,7 +185,7 @@ private Q_SLOTS:
         QCOMPARE(room.seat(1).hintsSent.at("lose-one-prometheus"), 1);
         for (int i = 0; i < 100; ++i)
             room.roster.send({1}, {.kind = Order::Kind::Hint, .text = "x", .task = {}});
-        std::size_t told = 0; // some with each answer, for an answer is bounded
+        std::size_t told = 0; // commands arrive in batches, because the response size is limited
         for (auto next = room.report(anna, at(0)).orders; !next.empty();
              next = room.report(anna, at(0), next.back().number).orders)
             told += next.size();
@@ -225,7 +226,7 @@ private Q_SLOTS:
         QCOMPARE(room.seat(1).notes.back().kind, Note::Kind::Done);
     }
 
-    /// The class goes on to another exercise, or somebody plays the first one again: what was reached stays.
+    /// A result survives both moving on to another exercise and restarting the same one.
     void aResultIsKept()
     {
         Class room;

@@ -1,5 +1,5 @@
-// Over the simulated network: a seat belongs to one window, what was finished stays, and a lab reaches those with a
-// seat.
+// Tests classroom seats over the simulated network: a seat belongs to one client, finished results are retained, and
+// only seated students can download a lab.
 
 #include "classroom/attendance.h"
 #include "classroom/classroom.h"
@@ -23,6 +23,7 @@ class SeatsTest : public QObject {
         std::string host;
         std::unique_ptr<Attendance> attendance;
         Welcome welcome = {};
+        /// Whether another client holds the seat, and whether the connection was ever lost.
         bool isDisplaced = false, wasLost = false;
         std::optional<Result<std::string>> lab = {};
 
@@ -214,7 +215,7 @@ private Q_SLOTS:
         QVERIFY(refusal(task).contains(u"with a seat"));
     }
 
-    /// As released programs write them.
+    /// Uses the JSON that earlier releases write.
     void olderProgramsTakePart()
     {
         Room room;

@@ -1,4 +1,5 @@
-// AlertmanagerConfigs become the file that the operator would write, and stay in a cluster and an export.
+// Tests that AlertmanagerConfig resources are merged into the file that the Prometheus Operator would generate, and
+// that clusters and exports include them.
 
 #include "alertmanager/config/config.h"
 #include "analysis/cluster/cluster.h"
@@ -113,7 +114,7 @@ private Q_SLOTS:
         QVERIFY2(loaded, loaded ? "" : loaded.error().message.c_str());
     }
 
-    /// The rules ask the model, a cluster runs the file: both have to route alike.
+    /// Lint rules query the model, while a cluster runs the merged file, so both must route identically.
     static void routesComeFirstInTheOrderOfTheirNames()
     {
         using namespace alertmanager_configs_test;
@@ -139,7 +140,7 @@ private Q_SLOTS:
         QVERIFY(alertmanager::loadConfig(text, "merged", alertmanager::newestRelease()));
         QVERIFY2(text.find("namespace") == std::string::npos && text.find("null") == std::string::npos, text.c_str());
 
-        // The chart's default does not take its place.
+        // The chart's default configuration does not replace a missing base resource.
         const auto without = deploymentOf({}, base);
         QVERIFY(!without.ofKind(Kind::Alertmanager).front()->alertmanager);
         QVERIFY(hasGap(without, "AlertmanagerConfig all, which is not among the files"));

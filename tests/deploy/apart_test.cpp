@@ -1,5 +1,5 @@
-// Two machines that are written down apart from each other, in a folder each: what the linter finds in one deployment
-// it finds here as well, whatever the containers are started with.
+// Tests a deployment with a separate folder per machine: the linter finds the same mistakes as in a single folder,
+// whether the containers are started by Podman, Compose or a script.
 
 #include "check/linter.h"
 #include "deploy/export_support.h"
@@ -44,7 +44,7 @@ receivers:
 - {name: beat, webhook_configs: [{url: 'https://beat.example.org/'}]}
 )yaml";
 
-/// "@" is the machine's number, "%" that of the other one.
+/// Replaces "@" in `text` with the number of `machine` (1 or 2), and "%" with that of the other machine.
 std::string on(int machine, std::string text)
 {
     for (char& c : text)
@@ -52,7 +52,7 @@ std::string on(int machine, std::string text)
     return text;
 }
 
-/// The two containers of a machine, as Podman's units, compose files and scripts have them.
+/// Returns the files that start one machine's two containers. `form` is "podman", "compose" or "script".
 Texts containersOf(const std::string& form)
 {
     const std::string eye = eyeArguments, horn = hornArguments;
@@ -101,7 +101,8 @@ Texts pairOf(const std::string& form)
     return out;
 }
 
-/// Two and three in one file, which no two machines have alike.
+/// Returns a Compose deployment with two Prometheus servers and three Alertmanagers, which cannot be split evenly
+/// across two machines.
 Texts unequalNumbers()
 {
     std::string compose = "services:\n";
@@ -126,12 +127,13 @@ Texts unequalNumbers()
             "'horn-1:9093', 'horn-2:9093', 'horn-3:9093', '10.7.0.9:9100']}]\n"}};
 }
 
+/// A text replacement that breaks the deployment, and the lint rule that must report it.
 struct Mistake {
     const char* name;
-    const char* before; ///< "" = none is made
+    const char* before; ///< the text to replace with `after`; empty for no change
     const char* after;
     const char* expected;
-    const char* in = ""; ///< the files whose names begin so
+    const char* in = ""; ///< only files whose names start with this are changed
 };
 
 constexpr std::array mistakes{
@@ -199,7 +201,7 @@ private Q_SLOTS:
         QCOMPARE(rulesIn(texts), std::string(mistake.expected));
     }
 
-    /// Whatever the deployment becomes, its servers find each other by their new addresses.
+    /// For every export target, the servers must find each other at their new addresses.
     void exportsAreSound_data()
     {
         QTest::addColumn<QString>("target");
@@ -222,13 +224,13 @@ private Q_SLOTS:
         const bool isOneMachine = target == "docker" || target == "compose";
         QCOMPARE(rulesIn(written),
             std::string(isOneMachine   ? "one-machine"
-                    : target == "helm" ? "gone-target-not-down" // which its README says, and what the chart has for it
+                    : target == "helm" ? "gone-target-not-down" // the README explains this, and the chart's remedy
                                        : ""));
         if (isUnequal && target == "compose-two-machines") {
             QVERIFY(written.at("compose.yaml").starts_with("# Two Prometheus servers and three Alertmanagers on 3 "));
             QVERIFY(written.at("README.md").find("On the others: machine-2.env, machine-3.env.") != std::string::npos);
         }
-        for (const auto& [name, text] : written) // the README says what has changed
+        for (const auto& [name, text] : written) // only the README may mention the old address
             QVERIFY2(name == "README.md" || text.find("10.7.0.1") == std::string::npos, (name + "\n" + text).c_str());
     }
 

@@ -1,4 +1,5 @@
-// What `halab check` reports about budgets, placement and policies, for a StatefulSet of two Alertmanagers.
+// Tests what `halab check` reports about disruption budgets, pod placement and network policies, for a StatefulSet of
+// two Alertmanagers.
 
 #include "base/text.h"
 #include "check/linter.h"

@@ -1,4 +1,4 @@
-// The exports in examples/, each as it is and with one mistake at a time.
+// Runs the linter on the exports in examples/, both unmodified and with one planted mistake at a time.
 
 #include "check/linter.h"
 #include "support/examples.h"
@@ -12,10 +12,11 @@ namespace examples = halab::test::examples;
 class CasesTest : public QObject {
     Q_OBJECT
 
+    /// The parsed linter_cases.yaml.
     yaml::Node m_cases;
 
-    /// The names of the rules that speak, each once, and all that they say. The examples have no alert about the pair
-    /// itself, which rule_cases.h tries.
+    /// Returns the sorted, unique names of the triggered rules, and the text of all findings. Ignores
+    /// down-without-alert: the examples have no self-monitoring alert, and rule_cases.h covers that rule.
     static std::pair<QStringList, QString> lint(const examples::Texts& files)
     {
         std::pair<QStringList, QString> out;
@@ -31,6 +32,7 @@ class CasesTest : public QObject {
         return out;
     }
 
+    /// Returns the rules that the unmodified example of `target` is expected to trigger.
     QStringList cleanOf(const std::string& target) const
     {
         QStringList out;
@@ -97,7 +99,7 @@ private Q_SLOTS:
 
     void aRepairMends_data()
     {
-        QTest::addColumn<QStringList>("change"); ///< file, text, another text
+        QTest::addColumn<QStringList>("change"); ///< file, text to find, replacement
         QTest::addColumn<QString>("rule");
         const auto row = [](const char* name, const QStringList& change, const char* rule) {
             QTest::newRow(name) << change << rule;

@@ -1,4 +1,5 @@
-// Each flaw is named with its line, and a repair is only called one when it was seen to work.
+// Tests the root cause analysis of drills: each planted flaw is reported with its line, and a repair is marked as
+// working only after it was verified.
 
 #include "analysis/causes/drilled.h"
 #include "base/edit/text_edit.h"
@@ -20,7 +21,7 @@ namespace drill = lab::drill;
 using Fails = drill::Failure::Kind;
 using drill::Promise;
 
-/// A sound pair. Each server has files of its own, so that one can differ.
+/// Returns the Compose files of a correct HA pair. Each server has its own config files, so that one can differ.
 edit::FileTexts pairTexts()
 {
     edit::FileTexts out{{"compose.yaml", "services:\n"}};
@@ -49,7 +50,7 @@ edit::FileTexts pairTexts()
     return out;
 }
 
-/// The same on two machines, as a lab.
+/// Returns the same HA pair as a lab on two machines.
 edit::FileTexts labTexts()
 {
     auto out = pairTexts();
@@ -69,13 +70,16 @@ edit::FileTexts labTexts()
     return out;
 }
 
+/// A planted configuration flaw, the failures under which it breaks `promise`, and the expected diagnosis.
 struct Flaw {
     const char* name;
-    std::string in, before, after; ///< in the files whose names begin so
+    std::string in, before, after; ///< replaces `before` with `after` in the files whose names start with `filePrefix`
     std::vector<drill::Failure> failures;
     Promise promise;
-    std::string keyword, place; ///< "FILE: LINE'S TEXT" begins so
-    std::string repair = {}; ///< a line that it adds, or with "-" one that it takes away; empty = it has none
+    std::string keyword, place; ///< the expected cause, and a prefix of its "FILE: LINE TEXT"
+    /// a line that the repair adds or, with a leading "-", removes; empty if no repair is expected
+    std::string repair = {};
+    /// Whether the flaw is planted in labTexts() instead of pairTexts().
     bool isLab = false;
 };
 
@@ -173,7 +177,7 @@ std::string told(const deploy::Cause& cause)
     return out + (cause.repair ? cause.repair->tried : "");
 }
 
-/// Returns the story that *Why?* tells about the test alert and receiver of a finding.
+/// Returns the story that *Why?* shows for the test alert and receiver of a finding.
 explain::Story storyOf(const explain::Account& account, const drill::Finding& finding)
 {
     const std::string label = std::string(drill::numberLabel) + "=\"" + std::to_string(finding.alert.value()) + "\"";
@@ -199,7 +203,7 @@ void verifyWhyAgrees(const drill::Scenario& scenario, const drill::Finding& find
     QVERIFY(std::ranges::find(story.messages, harm, &explain::Delivered::at) != story.messages.end());
     const auto answer = story.answerAbout(harm);
     const std::string name = answer ? story.explanations[*answer].cause : "no answer";
-    if (finding.promise == Promise::Truthful) // The drill goes on to name why the alert was not renewed.
+    if (finding.promise == Promise::Truthful) // The drill additionally reports why the alert was not renewed.
         QCOMPARE(name.c_str(), "ran-out");
     if (finding.promise != Promise::Once)
         return;
@@ -303,7 +307,7 @@ private Q_SLOTS:
         QVERIFY(joined(report.notTried).find("not all rules were read") != std::string::npos);
     }
 
-    /// Compose hands a nameless volume on to the next container.
+    /// Compose reuses an anonymous volume for the next container.
     void aRestartInComposeKeepsTheData()
     {
         auto texts = causes_test::pairTexts();

@@ -1,4 +1,4 @@
-// halab check as a user and a pipeline meet it: what it reads, its formats, and its exit codes.
+// Tests the `halab check` command end to end: its inputs, output formats and exit codes.
 
 #include "deploy/export_support.h"
 #include "oracle/processes.h"
@@ -56,7 +56,7 @@ private Q_SLOTS:
         QVERIFY(code != 2 || !ran.err.isEmpty());
     }
 
-    /// A pipeline has to stop at a file that nobody could read, whatever else was found.
+    /// A CI pipeline must fail on an unreadable file, regardless of the other findings.
     void aBrokenFileIsAnError()
     {
         const QTemporaryDir folder;
@@ -127,7 +127,7 @@ private Q_SLOTS:
         QVERIFY2((ran.out + ran.err).contains(says.toUtf8()), (ran.out + ran.err).constData());
     }
 
-    /// A part of the deployment does not show what occurs in the others.
+    /// An accepted finding may still occur in the parts of the deployment that were not checked.
     void aPartSaysNothingOfTheRest()
     {
         const QTemporaryDir folder;
@@ -140,7 +140,7 @@ private Q_SLOTS:
         QVERIFY2(whole.err.contains("no longer occurs"), whole.err.constData());
     }
 
-    /// A compose file names what it mounts, in its own folder and beside it.
+    /// Mounts are followed both inside the compose file's folder and next to it.
     void aFileAloneBringsWhatItMounts_data()
     {
         QTest::addColumn<QString>("folder");
@@ -168,7 +168,6 @@ private Q_SLOTS:
         QVERIFY2(ran.code == 1 && ran.out.contains("[key-refused]"), (ran.out + ran.err).constData());
     }
 
-    /// What others read is what they expect, whatever a file is called.
     void jsonIsJson()
     {
         const QTemporaryDir folder;

@@ -1,5 +1,5 @@
-// What people have written down runs as a cluster of their own: every server is there, an alert arrives at the stand-in
-// once, and the folder that comes out can be checked and exported.
+// Tests converting a deployment into a lab cluster: every server runs, an alert reaches the stand-in exactly once, and
+// the generated folder can be checked and exported.
 
 #include "analysis/cluster/cluster.h"
 #include "analysis/lab_folder.h"
@@ -31,6 +31,7 @@ Result<deploy::ClusterFiles> clusterFrom(const std::string& folder)
     return deploy::clusterOf(deploy::readDeployment(std::move(*files)).deployment, "Mine");
 }
 
+/// Returns the cluster's notes and lab.yaml, for failure messages.
 std::string saidOf(const deploy::ClusterFiles& cluster)
 {
     std::string out;
@@ -39,7 +40,7 @@ std::string saidOf(const deploy::ClusterFiles& cluster)
     return out + cluster.files.at("lab.yaml");
 }
 
-/// A cluster in a folder, running, with all that its receivers got.
+/// Writes a cluster to a temporary folder, runs it in the simulated world, and counts its notifications.
 struct Running {
     explicit Running(const deploy::ClusterFiles& cluster, const std::string& timing = {})
     {
@@ -65,7 +66,7 @@ struct Running {
 
     std::string path() const { return folder.path().toStdString(); }
 
-    /// Tells all Alertmanagers, as a Prometheus does.
+    /// Posts a test alert to every Alertmanager, as Prometheus does. Returns how many accepted it.
     int fire()
     {
         int told = 0;
@@ -86,7 +87,9 @@ struct Running {
 
     QTemporaryDir folder;
     std::unique_ptr<lab::Session> session;
+    /// The reason why `session` is nullptr, if it is.
     std::string error;
+    /// The number of firing notifications, keyed by node, service, title and group.
     std::map<std::string, int> got;
 };
 
@@ -140,7 +143,7 @@ private Q_SLOTS:
                 QVERIFY2(times == 1, (message + ": " + std::to_string(times) + " times\n" + said).c_str());
     }
 
-    /// Three ways to have too little for a cluster.
+    /// Each row is a single file, which is not enough for a cluster by itself.
     void loneFilesGetWhatTheyNeed_data()
     {
         QTest::addColumn<QString>("name");
@@ -209,7 +212,7 @@ private Q_SLOTS:
         QTest::newRow("the workshop's") << 2 << 2 << 1;
         QTest::newRow("many") << 4 << 6 << 3;
     }
-    /// A target ends, and one message leaves, whatever the numbers are.
+    /// Stopping a target causes exactly one notification, for any cluster size.
     void whatIsBuiltHereWorks()
     {
         QFETCH(const int, prometheis);

@@ -4,14 +4,14 @@
 using namespace halab;
 using test::told;
 
-/// What compose files say about servers, in all the ways in which people write them.
+/// Tests reading servers from Compose files, in all common syntax variants.
 class ComposeTest : public QObject {
     Q_OBJECT
 
 private Q_SLOTS:
     void servicesAreRead_data()
     {
-        QTest::addColumn<QString>("body"); ///< of a service "p", whose image is Prometheus'
+        QTest::addColumn<QString>("body"); ///< the YAML of the Prometheus service "p"
         QTest::addColumn<QString>("asked");
         QTest::addColumn<QString>("expected");
         const auto row = [](const char* name, const char* body, const char* asked, const char* expected) {
@@ -168,7 +168,7 @@ private Q_SLOTS:
                 "p: 3.5.0 | a=1 | A=2 | /etc/prometheus/prometheus.yml /etc/prometheus/rules/a.yml"});
     }
 
-    // A service with replicas is a name that leads to each of them, and they share its volumes.
+    // The name of a replicated service resolves to every replica, and the replicas share its volumes.
     void replicasAreServers()
     {
         const std::string service =

@@ -1,6 +1,6 @@
 #pragma once
 
-// A sound pair as a compose file with its three configurations, and what the linter says after a change.
+// A test fixture: a correct HA pair as a Compose file with three config files, and helpers to modify and lint it.
 
 #include "check/coverage.h"
 #include "check/linter.h"
@@ -13,6 +13,7 @@
 
 namespace halab::test::composed {
 
+/// File contents by path.
 using Texts = std::map<std::string, std::string>;
 
 inline constexpr char prometheusYml[] = R"yaml(global:
@@ -95,7 +96,7 @@ receivers:
   - url: https://heartbeat.example.org/
 )yaml";
 
-/// `prometheus`, `alertmanager`: the tags of the images.
+/// Returns the files of the HA pair with the given image tags.
 inline Texts pair(const std::string& prometheus = "v3.5.0", const std::string& alertmanager = "v0.28.1")
 {
     std::string compose = "services:\n";
@@ -114,7 +115,7 @@ inline Texts pair(const std::string& prometheus = "v3.5.0", const std::string& a
         {"conf/alertmanager.yml", alertmanagerYml}};
 }
 
-/// Everywhere in the file.
+/// Returns `texts` with every `before` in `file` replaced by `after`. Aborts if there is no match.
 inline Texts with(Texts texts, const std::string& file, const std::string& before, const std::string& after)
 {
     std::string& text = texts.at(file);
@@ -125,7 +126,8 @@ inline Texts with(Texts texts, const std::string& file, const std::string& befor
     return texts;
 }
 
-/// "conf/rules.yml:8: error: … [file-refused]", a line each; then the gaps, each behind "gap: ".
+/// Returns one line per finding, such as "conf/rules.yml:8: error: … [file-refused]", followed by one line per gap,
+/// prefixed with "gap: ".
 inline std::string reportOn(const deploy::Reading& reading)
 {
     std::string out;

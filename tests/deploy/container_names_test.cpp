@@ -1,4 +1,4 @@
-// One compose file on two machines: the name of a service means the container on the asker's own machine.
+// Tests the same Compose file on two machines: a service name resolves to the container on the client's own machine.
 
 #include "deploy/sources/source.h"
 #include "support/opened_cluster.h"

@@ -1,5 +1,5 @@
-// The export for Debian, started as it was written: its folders lie over /etc, its hosts over /etc/hosts, and systemd's
-// part is a shell. Each machine is an address of 127.0.0.0/8. Once with our servers, once with the packages'.
+// Runs the unmodified Debian export, once with our servers and once with the packaged ones. Its files are bind-mounted
+// over /etc/prometheus and /etc/hosts, a shell script replaces systemd, and each machine is an address in 127.0.0.0/8.
 
 #include "deploy/export_support.h"
 #include "oracle/processes.h"
@@ -13,7 +13,7 @@ using namespace halab::test;
 
 namespace {
 
-/// The chapter's files, with the waiting times of a test.
+/// Returns a lab built from conf/high_availability, with intervals shortened for the test.
 halab::test::Texts quickLab()
 {
     const auto chapter = [](const QString& name) {
@@ -44,7 +44,7 @@ halab::test::Texts quickLab()
         {"rules.yml", chapter("rules.yml").replace("for: 1m", "for: 3s").toStdString()}};
 }
 
-/// What stands in for systemd: mounts the machine's files, reads its variables, and becomes the program.
+/// Replaces systemd: mounts the machine's files, loads its environment file, and execs the server.
 constexpr char start[] = R"(set -e
 mount --bind "$1/etc/prometheus" /etc/prometheus
 mount --bind "$2" /etc/hosts
@@ -55,7 +55,8 @@ set +a
 shift 4
 exec "$@" $ARGS)";
 
-/// With `json` it is a POST.
+/// Sends a GET request, or a POST if `json` is not empty, and returns the raw response. Returns an empty array if it
+/// cannot connect.
 QByteArray ask(const QString& host, quint16 port, const QByteArray& target, const QByteArray& json = {})
 {
     QTcpSocket socket;
@@ -88,7 +89,7 @@ private Q_SLOTS:
     {
         QTest::addColumn<QStringList>("prometheus");
         QTest::addColumn<QStringList>("alertmanager");
-        // The packages' programs know these places by themselves.
+        // These paths are the built-in defaults of the packaged binaries.
         QTest::newRow("ours") << QStringList{ourProgram(), "prometheus", "--config.file=/etc/prometheus/prometheus.yml",
                                      "--storage.tsdb.path=/var/lib/prometheus/metrics2/"}
                               << QStringList{ourProgram(), "alertmanager",
@@ -130,7 +131,7 @@ private Q_SLOTS:
             QVERIFY(QDir().mkpath(in("data-" + QString::number(i + 1) + "/alertmanager")));
             tellers[i] = begin(i, "prometheus-alertmanager", alertmanager);
         }
-        // An alert that finds nobody is only sent again after the resend delay, which is a minute without this flag.
+        // An alert that reaches no Alertmanager is only resent after the resend delay, which defaults to one minute.
         prometheus << "--rules.alert.resend-delay=15s";
         for (const std::size_t i : {0U, 1U})
             QVERIFY2(eventually([&] { return ask(m_machines[i], 9093, "/-/ready").contains(" 200 "); }, 60'000),
@@ -148,8 +149,8 @@ private Q_SLOTS:
         QVERIFY(askers[1]->stop());
         QVERIFY2(eventually([&] { return !told(port).isEmpty(); }, 60'000),
             (askers[0]->log() + tellers[0]->log()).constData());
-        // The second Alertmanager waits 15 s for the first. Each now gets an alert that the other does not have. When
-        // both have sent theirs, both have had their turn for the earlier alert.
+        // The second Alertmanager has a peer wait of 15 s. Give each one a marker alert that the other does not have:
+        // once both markers have arrived, both peer waits for the earlier alert are over.
         for (const auto& machine : m_machines) {
             const auto marker = QString(R"([{"labels":{"alertname":"Marker","job":"%1","instance":"marker"}}])");
             QVERIFY(ask(machine, 9093, "/api/v2/alerts", marker.arg(machine).toUtf8()).contains(" 200 "));
@@ -159,12 +160,14 @@ private Q_SLOTS:
         auto all = told(port);
         all.sort();
         QCOMPARE(all, (QStringList{"firing marker", "firing marker", "firing prometheus-2:9090"}));
-        // A server that has just begun knows no Alertmanager yet: the first heartbeat is one that it has sent again.
+        // A newly started Prometheus has not discovered any Alertmanager yet, so the first heartbeat to arrive is a
+        // resend.
         QVERIFY2(eventually([&] { return told(heartbeats).contains("firing "); }, 120'000), "no heartbeat");
     }
 
 private:
-    /// What a receiver was told: status and instance of the first alert.
+    /// Returns "STATUS INSTANCE" for each notification that the receiver on `port` got. The instance is that of its
+    /// first alert.
     static QStringList told(int port)
     {
         QStringList out;

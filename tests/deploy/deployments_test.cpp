@@ -1,4 +1,4 @@
-// Deployments as people write them. The linter says what is true of them, and nothing else.
+// Runs the linter on the realistic deployments in tests/deploy/deployments and expects exactly the listed rules.
 
 #include "check/linter.h"
 #include "host/world.h"

@@ -4,7 +4,7 @@
 using namespace halab;
 using test::told;
 
-/// Containers that scripts start, as far as a reader can know what a shell would do.
+/// Tests reading `docker run` commands from shell scripts, as far as static analysis can follow the shell.
 class DockerTest : public QObject {
     Q_OBJECT
 

@@ -5,7 +5,7 @@ using namespace halab;
 
 namespace {
 
-/// Every scalar of a document as "LINE:COLUMN text".
+/// Appends every scalar below `node` to `out` as "LINE:COLUMN text".
 void collect(const yaml::Node& node, std::vector<std::string>& out)
 {
     if (node.kind == yaml::Node::Kind::Scalar)
@@ -29,7 +29,7 @@ std::vector<std::string> scalars(const deploy::Document& document)
 
 } // namespace
 
-/// Documents that stand within others keep the places of the file that the user can open.
+/// Tests that a YAML document embedded in another one reports locations in the outer file, which the user can open.
 class DocumentTest : public QObject {
     Q_OBJECT
 
@@ -68,7 +68,7 @@ private Q_SLOTS:
         QCOMPARE(scalars(inner).front(), first.toStdString());
     }
 
-    // A chart's values in a HelmRelease hold a configuration as text, which holds another.
+    // For example, the values in a HelmRelease embed a configuration as text, which embeds another.
     void theyMayStandWithinEachOther()
     {
         const auto outer =

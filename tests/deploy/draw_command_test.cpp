@@ -1,4 +1,4 @@
-// `halab draw` as it is typed.
+// Tests the `halab draw` command end to end.
 
 #include "deploy/export_support.h"
 #include "oracle/processes.h"
@@ -9,6 +9,7 @@ using namespace halab::test;
 class DrawCommandTest : public QObject {
     Q_OBJECT
 
+    /// Runs `halab draw`. An "@" in `arguments` stands for the temporary folder.
     Ran draw(QString arguments) const
     {
         return run(ourProgram(),
@@ -69,8 +70,8 @@ private Q_SLOTS:
     void onlyPeersGossip()
     {
         QCOMPARE(draw("split-brain --to=@peers.svg").code, 0);
-        QCOMPARE(draw("build-a-pair --to=@alone.svg").code, 0); // they do not name each other yet
-        QVERIFY(written("peers.svg").count("stroke-dasharray") > 1); // one is the legend's
+        QCOMPARE(draw("build-a-pair --to=@alone.svg").code, 0); // its Alertmanagers are not configured as peers yet
+        QVERIFY(written("peers.svg").count("stroke-dasharray") > 1); // one belongs to the legend
         QCOMPARE(written("alone.svg").count("stroke-dasharray"), 0);
     }
 

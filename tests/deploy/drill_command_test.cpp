@@ -1,4 +1,4 @@
-// halab drill as a user and a pipeline meet it. What it finds is the subject of other classes.
+// Tests the options, output and exit codes of `halab drill`. Other test classes cover its findings.
 
 #include "deploy/export_support.h"
 #include "oracle/processes.h"
@@ -16,6 +16,7 @@ using namespace halab::test;
 class DrillCommandTest : public QObject {
     Q_OBJECT
 
+    /// Splits `line` at spaces. An "@" stands for the temporary folder.
     QStringList words(QString line) const { return line.replace('@', m_folder.path() + '/').split(' '); }
     Ran halab(const QString& line) const { return run(ourProgram(), words(line)); }
     void accept(const std::string& entries) const
@@ -33,7 +34,7 @@ class DrillCommandTest : public QObject {
         return ids;
     }
 
-    /// The shard that has the first failure, and no other one.
+    /// Drills a shard that contains only the first failure.
     const QString m_first = "drill @pair --format=json --shard=1/1000";
     QTemporaryDir m_folder;
 
@@ -96,7 +97,7 @@ private Q_SLOTS:
         QVERIFY2(ran.code == 0 && ran.out.contains("DiskFull"), (ran.out + ran.err).constData());
     }
 
-    /// Each command passes over the entries of the other.
+    /// `halab check` and `halab drill` each ignore the other's entries in .halab.yaml.
     void findingsAreAccepted()
     {
         const std::string ofCheck = "- {rule: alertmanager-not-told, reason: In March.}\n";
@@ -122,7 +123,7 @@ private Q_SLOTS:
         }
     }
 
-    /// No promise counts as kept, so accepting that makes no pass.
+    /// No promise can be verified, so accepting the finding does not make the drill pass.
     void nobodyIsNotified()
     {
         QCOMPARE(halab("drill @mute").code, 1);

@@ -1,4 +1,4 @@
-// What is added to a user's YAML leaves everything else as it was, in whatever style it is written.
+// Tests that YamlEditor preserves the rest of a user's file, in any YAML style.
 
 #include "deploy/edited_yaml.h"
 #include "support/registry.h"
@@ -112,7 +112,7 @@ private Q_SLOTS:
         QCOMPARE(text(file), std::string("# top\nl:\n  - a: 1\n  # why\n  # and more\n  - b: 1\n"));
     }
 
-    /// The window marks lines and tells why.
+    /// The window uses these to highlight and explain the edited lines.
     void linesKnowTheirReasons()
     {
         auto file = open("a: 1\nb: 2\n");
@@ -129,7 +129,7 @@ private Q_SLOTS:
     void lineEndsAndBlanks()
     {
         QCOMPARE(text(open("a: 1  \r\nb: |\r\n  x  \r\n")),
-            std::string("a: 1  \nb: |\n  x  \n")); // blanks of a value stay, then all do
+            std::string("a: 1  \nb: |\n  x  \n")); // if trailing spaces are part of a value, none are stripped
         QCOMPARE(text(open("a: 1  \r\nb: 2\r\n")), std::string("a: 1\nb: 2\n"));
         QCOMPARE(text(open("\xff\xfe" + std::string("a\0:\0 \0001\0", 8))), std::string("a: 1\n"));
     }

@@ -5,7 +5,7 @@
 using namespace halab;
 using test::told;
 
-/// The exports in examples/ are read as what they are.
+/// Tests that reading the exports in examples/ yields the expected servers.
 class ExamplesTest : public QObject {
     Q_OBJECT
 
@@ -114,7 +114,7 @@ private Q_SLOTS:
             QCOMPARE(found[std::size_t(i)], servers[i].toStdString());
         QCOMPARE(qsizetype(found.size()), servers.size());
         QVERIFY(reading.errors.empty());
-        // Every server was told what to do, and the setup was found.
+        // The configuration of every server was found and parsed.
         for (const auto& server : reading.deployment.servers) {
             QCOMPARE(server.prometheus.has_value(), server.kind == deploy::Kind::Prometheus);
             QCOMPARE(server.alertmanager.has_value(), server.kind == deploy::Kind::Alertmanager);

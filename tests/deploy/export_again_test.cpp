@@ -1,4 +1,4 @@
-// An export is read as a deployment again, and gives the same bytes once more.
+// Tests that reading an export as a deployment and exporting it again gives identical files.
 
 #include "deploy/export_support.h"
 #include "support/registry.h"
@@ -33,7 +33,7 @@ private Q_SLOTS:
         QVERIFY2(second, second ? "" : second.error().toString().c_str());
         const auto again = textsOf(*second);
         for (const auto& [name, text] : texts) {
-            // It tells what was left out of a lab, and is not there any more.
+            // The first README lists what was omitted from the lab, which the second export cannot know.
             if (name == "README.md" && lab != QLatin1String("lose-one-prometheus"))
                 continue;
             QVERIFY2(again.contains(name), name.c_str());

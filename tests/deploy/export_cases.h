@@ -1,6 +1,6 @@
 #pragma once
 
-// Small deployments as people have them, and what their exports must say.
+// Small, realistic deployments, and the texts that their exports must or must not contain.
 
 #include "deploy/export_support.h"
 
@@ -9,7 +9,9 @@
 
 namespace halab::test {
 
+/// A deployment's files and the expectations for its exports.
 struct ExportCase {
+    /// A text that must be present in, or absent from, the export for `target`.
     struct Expected {
         const char *target, *text;
         bool isThere = true;
@@ -20,13 +22,14 @@ struct ExportCase {
     std::vector<Expected> expected;
 };
 
-/// Two of each, in containers.
+/// The flags and config files of a Compose deployment with two Prometheus servers and two Alertmanagers.
 struct PairTexts {
-    std::string prometheusFlags = {}, alertmanagerFlags = {}; ///< ", '--flag=value'"
+    std::string prometheusFlags = {}, alertmanagerFlags = {}; ///< extra flags, each in the form ", '--flag=value'"
     std::string prometheus =
         "scrape_configs:\n- {job_name: shop, static_configs: [{targets: ['shop.example:8080']}]}\n";
     std::string alertmanager = "route: {receiver: team}\nreceivers:\n- name: team\n"
                                "  webhook_configs: [{url: 'https://pager.example/'}]\n";
+    /// The content of rules.yml; empty for no rule file.
     std::string rules = {};
 };
 
@@ -49,7 +52,7 @@ inline Texts pairOf(const PairTexts& pair)
     return out;
 }
 
-/// Prometheus reads all rules of a folder that lies elsewhere.
+/// Returns a deployment whose Prometheus loads its rules from a separately mounted folder.
 inline Texts rulesElsewhere()
 {
     Texts out = pairOf({.prometheus = "rule_files: [/srv/rules/*.yml]\n"});
@@ -63,7 +66,8 @@ inline Texts rulesElsewhere()
     return out;
 }
 
-/// Two places with a pair each, which watch the same way and other things.
+/// Returns a deployment of two sites with a Prometheus pair each. They have the same jobs and rules, but different
+/// targets.
 inline Texts twoSites()
 {
     Texts out;

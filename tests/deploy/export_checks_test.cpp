@@ -1,4 +1,4 @@
-// Everybody else's tools have nothing against an export: those that read the files, and the schemas, read strictly.
+// Validates exports with third-party tools and, strictly, against the Kubernetes and Compose schemas.
 
 #include "analysis/cluster/cluster.h"
 #include "deploy/export_support.h"
@@ -95,7 +95,7 @@ private Q_SLOTS:
         expectQuiet(program, {in("docker/start.sh"), in("docker/webhook/cgi-bin/index.cgi")});
     }
 
-    /// A small stand-in for the engine writes down what it is told.
+    /// A fake `docker` command prints its arguments.
     void containersStart()
     {
         writeTexts({{"engine/docker", "#!/bin/sh\necho \"$@\"\n"}}, m_folder.path());
@@ -109,7 +109,7 @@ private Q_SLOTS:
             QVERIFY2(ran.out.contains(part), part);
     }
 
-    /// It exits with 0 on an unknown key: judge by what it says.
+    /// systemd-analyze exits with 0 on an unknown key, so the test checks its output.
     void systemdUnits()
     {
         const auto program = installed("systemd-analyze");
@@ -200,14 +200,15 @@ private:
         QVERIFY2(ran.code == 0, (arguments.join(' ').toUtf8() + "\n" + ran.out + ran.err).constData());
     }
 
-    /// Other people's schemas are no part of the project: HALAB_SCHEMAS, or ../shared/schemas beside it.
+    /// Returns HALAB_SCHEMAS, or else ../shared/schemas. Third-party schemas are not part of the repository.
     static QString schemaFolder()
     {
         const auto named = qEnvironmentVariable("HALAB_SCHEMAS");
         return named.isEmpty() ? sourceFolder() + "/../shared/schemas" : named;
     }
 
-    /// Null if it is not there. Each is read once, because some have a megabyte.
+    /// Returns the schema `name`, or a null value if it is missing. Schemas are cached, because some are a megabyte in
+    /// size.
     static const json::Value& schema(const QString& name)
     {
         static std::map<QString, json::Value> known;
@@ -217,6 +218,7 @@ private:
         return found->second;
     }
 
+    /// Returns the schema violation of a Kubernetes object, or an empty string if it is valid.
     static std::string wrongWith(const yaml::Node& object, const json::Value& kubernetes)
     {
         const std::string version = object.find("apiVersion")->scalar, kind = object.find("kind")->scalar;
@@ -235,6 +237,7 @@ private:
         return "no schema for " + version + " " + kind;
     }
 
+    /// Like validateManifest(), but against the CRDs of the Prometheus Operator.
     static std::string wrongWithResource(const yaml::Node& object, const std::string& kind, const std::string& version)
     {
         QDirIterator files(schemaFolder() + "/prometheus-operator", {"*-crd.json"});

@@ -1,4 +1,4 @@
-// `halab export` as it is typed: what it writes, what it refuses, and never writes over.
+// Tests the `halab export` command end to end: what it writes, what it rejects, and what it never overwrites.
 
 #include "deploy/export_support.h"
 #include "oracle/processes.h"
@@ -73,7 +73,7 @@ private Q_SLOTS:
         QVERIFY(QFile::exists(in("pair/conf/secrets/a")));
     }
 
-    /// Manifests become a compose file.
+    /// Converts Kubernetes manifests to a Compose file.
     void aFolderWithADeployment()
     {
         QCOMPARE(play({"lose-one-prometheus", "--target=kubernetes", "--no-trial", "--to=" + in("own")}).code, 0);

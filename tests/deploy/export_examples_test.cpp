@@ -1,4 +1,5 @@
-// Each file in examples/ comes out of the chapter's lab, byte for byte but for the comments, and nothing else does.
+// Tests that exporting the lose-one-prometheus lab gives exactly the files in examples/, apart from comments and a few
+// additions.
 
 #include "deploy/export_support.h"
 #include "support/examples.h"
@@ -10,7 +11,7 @@ using namespace halab::test;
 class ExportExamplesTest : public QObject {
     Q_OBJECT
 
-    /// The comments have the program's own words.
+    /// Removes comment lines, which the exporter words differently from the examples.
     static std::string withoutComments(const std::string& text)
     {
         QStringList out;
@@ -20,8 +21,8 @@ class ExportExamplesTest : public QObject {
         return out.join(u'\n').toStdString();
     }
 
-    /// What exports have learned since: volumes that the servers may write, releases in a chart, an alert for a pod
-    /// that is gone.
+    /// Removes what exports have and the examples lack: the security context that makes volumes writable, image tags in
+    /// chart values, and the alert for a missing pod.
     static std::string withoutLaterParts(std::string text)
     {
         constexpr std::string_view writable =

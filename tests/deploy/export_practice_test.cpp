@@ -1,4 +1,5 @@
-// What an export keeps of a deployment that somebody has already: targets, services, intervals. And what it does not.
+// Tests what an export preserves from an existing deployment (targets, services, intervals) and what it omits, such as
+// secrets.
 
 #include "deploy/export_support.h"
 #include "support/registry.h"
@@ -8,7 +9,8 @@ using namespace halab::test;
 
 namespace {
 
-/// An Alertmanager, a Prometheus, and a service of the user's own.
+/// Returns a Compose deployment with an Alertmanager and a Prometheus that use these configs, and a user's service
+/// "bridge".
 Texts deploymentWith(const std::string& alertmanager, const std::string& prometheus)
 {
     return {{"compose.yaml",
@@ -29,7 +31,7 @@ deploy::Export exported(const Texts& texts, const std::string& target)
     return std::move(*made);
 }
 
-/// All files in one text.
+/// Concatenates all exported files, each preceded by its name.
 std::string allOf(const deploy::Export& what)
 {
     std::string out;
@@ -74,7 +76,7 @@ private Q_SLOTS:
         }
     }
 
-    /// The operator's resources take them apart, and find them in either form.
+    /// These targets split jobs and rules into operator resources, which must work for block and flow style.
     void listsMayStandInBraces_data()
     {
         QTest::addColumn<QString>("target");
@@ -106,7 +108,7 @@ private Q_SLOTS:
         QVERIFY(std::ranges::any_of(made.leftOut, [](const auto& one) { return one.starts_with("`bridge`"); }));
     }
 
-    /// Nobody but a Swarm knows its tasks.
+    /// Names such as tasks.horn resolve only inside a Swarm.
     void whatWasLookedUpIsNamed_data() { eachTarget(); }
     void whatWasLookedUpIsNamed()
     {
@@ -140,7 +142,7 @@ private Q_SLOTS:
         QVERIFY2(text.find("\n  scheme: http\n  scrape_timeout: 7s\n- <<: *horns") != std::string::npos, text.c_str());
     }
 
-    /// A chart starts what it is not told to leave.
+    /// The chart deploys every component that is not explicitly disabled.
     void aChartStartsNoMore()
     {
         const Texts texts{{"compose.yaml",
@@ -151,7 +153,6 @@ private Q_SLOTS:
         QVERIFY2(all.find("\nprometheus:\n  enabled: false\n") != std::string::npos, all.c_str());
     }
 
-    /// A stand-in that nobody writes to is none.
     void thePagerIsThereWhereItIsNeeded()
     {
         const std::string prometheus = "scrape_configs: []\n";
@@ -169,7 +170,7 @@ private Q_SLOTS:
         }
     }
 
-    /// In a container nobody else is at home.
+    /// Inside a container, localhost cannot reach another server.
     void theOwnMachineIsAServer()
     {
         const auto texts = deploymentWith(route,
@@ -225,7 +226,7 @@ private Q_SLOTS:
     void secretsInPassing_data()
     {
         QTest::addColumn<QString>("line");
-        QTest::addColumn<QString>("kept"); ///< of the line
+        QTest::addColumn<QString>("kept"); ///< the text that the exported line must contain
         const auto row = [](const char* name, const char* line, const char* kept) {
             QTest::newRow(name) << line << kept;
         };

@@ -1,5 +1,5 @@
-// The programs of the releases that an export is for take it: its files, its rules and its flags. Their own unit tests
-// show that somebody hears when one Prometheus stops.
+// Tests that the upstream binaries of each targeted release accept an export's config files, rules and flags. Rule unit
+// tests with promtool show that an alert fires when one Prometheus stops.
 
 #include "deploy/export_cases.h"
 #include "deploy/export_support.h"
@@ -16,7 +16,8 @@ using namespace halab::test;
 
 namespace {
 
-/// A program of Debian 12, 13 or the next release; "" where it is not at hand.
+/// Returns the path of the program `name` from Debian `release` (12, 13, or 14 for sid), or an empty string if it is
+/// not available.
 QString original(int release, const char* name)
 {
     if (release == 12)
@@ -25,7 +26,7 @@ QString original(int release, const char* name)
     return QFile::exists(path) ? path : QString();
 }
 
-/// The lists `targets` of all jobs, by the jobs' names.
+/// Returns the static targets in the prometheus.yml `text`, keyed by job name.
 std::multimap<std::string, std::string> targetsOf(const std::string& text)
 {
     std::multimap<std::string, std::string> out;
@@ -90,13 +91,13 @@ private Q_SLOTS:
         QVERIFY(configurations.size() > 20 && alertmanagers.size() > 20 && rules.size() > 20);
         expectTaken(promtool, QStringList{"check", "config", "--syntax-only"} + configurations);
         QStringList check{"check", "rules"};
-        if (release == 14) // as an exported server has it where its rules need it
+        if (release == 14) // the export enables this feature if its rules need it
             check.prepend("--enable-feature=promql-experimental-functions");
         expectTaken(promtool, check + rules);
         expectTaken(amtool, QStringList{"check-config"} + alertmanagers);
     }
 
-    /// A flag that a program does not know is named before anything else happens.
+    /// Running with --version suffices, because an unknown flag is reported first.
     void programsKnowTheFlags_data()
     {
         QTest::addColumn<int>("release");
@@ -209,7 +210,8 @@ private:
         QVERIFY2(ran.code == 0, wrong.constData());
     }
 
-    /// ARGS="…" of a file for systemd, or the command of the first such service.
+    /// Returns the flags in ARGS="…" of the environment file `name`. If `program` is given, `name` is a Compose file,
+    /// and the result is the command of the first service that runs it.
     QStringList flagsIn(const QString& name, const QString& program = {}) const
     {
         QFile file(m_folder.filePath(name));

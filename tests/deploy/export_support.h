@@ -1,6 +1,6 @@
 #pragma once
 
-// What the tests of exports share: labs as deployments, texts, and folders.
+// Helpers for the export tests: reading and exporting labs, comparing texts and writing files.
 
 #include "analysis/lab_folder.h"
 #include "deploy/sources/source.h"
@@ -34,6 +34,7 @@ inline Result<deploy::Export> exportLab(
     return deploy::exportDeployment(*deployment, *deploy::targetNamed(target), answers);
 }
 
+/// File contents by relative path.
 using Texts = std::map<std::string, std::string>;
 
 inline Texts textsOf(const deploy::Export& what)
@@ -44,7 +45,7 @@ inline Texts textsOf(const deploy::Export& what)
     return out;
 }
 
-/// "" for equal texts, else the first line that differs.
+/// Describes the first line that differs, or returns an empty array if the texts are equal.
 inline QByteArray difference(const std::string& expected, const std::string& actual)
 {
     const auto theirs = QByteArray::fromStdString(expected).split('\n');
@@ -56,6 +57,7 @@ inline QByteArray difference(const std::string& expected, const std::string& act
     return {};
 }
 
+/// Writes the files below `folder`. Files that start with "#!" are made executable.
 inline void writeTexts(const Texts& texts, const QDir& folder)
 {
     for (const auto& [name, text] : texts) {

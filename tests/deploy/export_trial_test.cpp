@@ -1,4 +1,5 @@
-// An export is tried before it is written, and what the user had keeps its meaning.
+// Tests the simulated trial that verifies an export before it is written, and that the user's configuration keeps its
+// meaning.
 
 #include "analysis/trial/tried_export.h"
 #include "base/text.h"
@@ -31,6 +32,7 @@ Texts pairOfOurs()
             "- name: crew\n  webhook_configs: [{url: 'http://bell.example/'}]\n"}};
 }
 
+/// Exports samplePairFiles() for `target`, after replacing `before` with `after` in every file.
 deploy::Export exportOf(const char* target, const std::string& before = {}, const std::string& after = {})
 {
     auto texts = pairOfOurs();
@@ -97,7 +99,7 @@ private Q_SLOTS:
         QVERIFY(readme.find("Nobody has seen") == std::string::npos);
     }
 
-    /// The files are what is tried, whatever the export has meant to write.
+    /// The trial runs the generated files, not the plan that they were generated from.
     void aDamageIsFound_data()
     {
         QTest::addColumn<QString>("target");
@@ -156,7 +158,7 @@ private Q_SLOTS:
                 deploy::readDeployment(export_trial::pairOfOurs()).deployment, *deploy::targetNamed(target), answers)
                             .value();
             made.trial.promises = {Promise::Cluster, Promise::Scrapes, Promise::TestAlert};
-            // In a container, such an address is the container's own.
+            // In a container, a loopback address refers to the container itself.
             const bool holds = target == std::string_view("debian");
             const auto outcomes = deploy::tried(made).outcomes;
             QVERIFY2(

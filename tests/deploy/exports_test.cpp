@@ -1,4 +1,4 @@
-// What holds for every export: of any lab, for any target, with any secret in it.
+// Tests the invariants of every export, for any lab and target: deterministic, valid and free of secrets.
 
 #include "alertmanager/config/config.h"
 #include "deploy/export_support.h"
@@ -11,7 +11,7 @@ using namespace halab::test;
 
 namespace {
 
-/// Two Alertmanagers with this configuration, and a Prometheus with that.
+/// Returns a deployment of two Alertmanagers and one Prometheus with the given config texts.
 deploy::Deployment typedLab(const std::string& alertmanager, const std::string& prometheus)
 {
     deploy::Deployment out;
@@ -55,7 +55,7 @@ private Q_SLOTS:
                 QVERIFY2(text.ends_with('\n') && text.find('\r') == std::string::npos, where.c_str());
                 QVERIFY2(text.find(" \n") == std::string::npos, where.c_str());
                 QVERIFY2(text.find(sourceFolder().toStdString()) == std::string::npos, where.c_str());
-                QVERIFY2(text.find('@') == std::string::npos, where.c_str()); // a blank that nobody filled in
+                QVERIFY2(text.find('@') == std::string::npos, where.c_str()); // an unfilled template placeholder
                 if (name.ends_with("/alertmanager.yml")) {
                     const auto config = alertmanager::loadConfig(text, name, alertmanager::usualRelease());
                     QVERIFY2(config, config ? "" : (where + ": " + config.error().toString()).c_str());
@@ -139,7 +139,7 @@ remote_write:
         const auto few = exportLab("lose-one-prometheus", "debian", answers);
         QVERIFY(!few);
         QCOMPARE(few.error().message, std::string("2 machines are needed, but the number of addresses is 1"));
-        QVERIFY(!exportLab("lose-one-prometheus", "compose", answers)); // takes none
+        QVERIFY(!exportLab("lose-one-prometheus", "compose", answers)); // this target takes no machine addresses
     }
 
     void timingsOfTheLab()
@@ -152,7 +152,7 @@ remote_write:
             config.find("repeat_interval: 5m\n  receiver") != std::string::npos);
     }
 
-    /// Servers that differ in a label share a file; those that differ in more keep their own.
+    /// Servers that differ only in a label share a config file. Servers that differ in more keep separate files.
     void filesThatDiffer()
     {
         const auto one = exportLab("one-label-too-many", "compose");

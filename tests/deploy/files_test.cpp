@@ -18,7 +18,8 @@ void put(const QString& name, const QByteArray& bytes)
     QCOMPARE(file.write(bytes), bytes.size());
 }
 
-/// "name=text" and "name?" for what is there and not read, without the folder that was named.
+/// Returns "name=text" for each file that was read and "name?" for each unread one, with the prefix `root` removed.
+/// Returns the message of an error instead.
 std::vector<std::string> listed(const Result<deploy::Files>& files, const std::string& top)
 {
     if (!files)
@@ -33,7 +34,7 @@ std::vector<std::string> listed(const Result<deploy::Files>& files, const std::s
 
 } // namespace
 
-/// Which files of a folder are looked at, and as what text.
+/// Tests which files of a folder collectFiles() reads, and how it decodes them.
 class FilesTest : public QObject {
     Q_OBJECT
 
@@ -74,7 +75,7 @@ private Q_SLOTS:
         QCOMPARE(listed(deploy::collectFiles(loopback::FileDisk(""), {top + "/./a/.."}), top), expected);
     }
 
-    // A link is followed within the folder, and never in a circle.
+    // Symlinks within the folder are followed, except for cycles.
     void linksDoNotLeadAway()
     {
         const QTemporaryDir folder;
@@ -102,7 +103,7 @@ private Q_SLOTS:
         QVERIFY(deploy::collectFiles(loopback::FileDisk(""), {folder.path().toStdString()})->alone.empty());
     }
 
-    // As for `kubectl apply -k`, which leaves the folder only for another kustomization.
+    // Like `kubectl apply -k`, it leaves the folder only for another kustomization.
     void anOverlayBringsItsBases()
     {
         const QTemporaryDir folder;

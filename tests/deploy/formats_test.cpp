@@ -1,4 +1,4 @@
-// Findings for people and programs. What users wrote stays text in each format.
+// Tests the output formats for lint findings. Each format must escape text from the user's files.
 
 #include "base/json.h"
 #include "check/formats.h"

@@ -1,4 +1,4 @@
-// Values of charts are read as what the charts make of them.
+// Tests that Helm values are read as the deployment that the chart would render from them.
 
 #include "kubernetes_texts.h"
 #include "support/examples.h"
@@ -61,13 +61,13 @@ private Q_SLOTS:
         }
         QCOMPARE(serverOf(deployment, Kind::Prometheus).flag("storage.tsdb.retention.time")->value, std::string("30d"));
         QCOMPARE(serverOf(deployment, Kind::Prometheus).place.line, 1);
-        // The heartbeat of the chart ends where nobody hears it.
+        // By default, the chart routes its heartbeat to a receiver without integrations.
         const auto& setup = *serverOf(deployment, Kind::Alertmanager).alertmanager;
         QCOMPARE(setup.routesOf({{"alertname", "Watchdog"}}).front()->receiver.value, std::string("null"));
         QVERIFY(setup.receiver("null")->integrations.empty());
     }
 
-    /// Their names do not say which lies over the other one.
+    /// The file names do not show which one overrides the other.
     void severalFilesLeaveTheDefaultsOpen()
     {
         const auto deployment = read({{"values-large.yaml", "prometheus:\n  prometheusSpec: {replicas: 2}\n"},

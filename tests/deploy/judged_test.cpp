@@ -1,4 +1,5 @@
-// What cannot start is the first finding, an error rests on what was read, and the rest is named.
+// Tests the linter's verdicts: a server that cannot start is reported first, an error is based only on what was read,
+// and anything uncertain is listed as a gap.
 
 #include "check/needs.h"
 #include "composed_pair.h"
@@ -13,10 +14,11 @@ namespace judged {
 
 using test::composed::pair, test::composed::Texts, test::composed::with;
 
+/// A deployment's files, and regular expressions that its lint report must and must not match.
 struct Case {
     const char* name;
     Texts texts;
-    const char* says; ///< an expression that the report matches
+    const char* says;
     const char* saysNot = ": error: ";
 };
 
@@ -144,7 +146,8 @@ std::vector<Case> refusals()
     };
 }
 
-/// Two configurations by themselves, with these external labels and this target.
+/// Returns two standalone Prometheus configs that scrape `target` and differ in the external label `label`, unless it
+/// is empty.
 Texts files(const std::string& a, const std::string& b, const std::string& label, const std::string& target)
 {
     const auto text = [&](const std::string& value) {
@@ -157,7 +160,8 @@ Texts files(const std::string& a, const std::string& b, const std::string& label
     return {{a, text("a")}, {b, text("b")}, {"rules.yml", test::composed::rulesYml}};
 }
 
-/// eye-2 has a file of its own.
+/// Returns the HA pair with a separate config for eye-2. `before` is replaced with `first` for eye-1 and with `second`
+/// for eye-2.
 Texts apart(const std::string& before, const std::string& first, const std::string& second)
 {
     auto out =
@@ -308,7 +312,7 @@ private Q_SLOTS:
             QVERIFY2(rule.look == nullptr || deploy::lint::hasNeeds(rule), std::string(rule.id).c_str());
     }
 
-    /// Whatever rule it is of: an error that rests on a guess is none.
+    /// This applies to every rule, but only if the assumption concerns a server that the finding is about.
     void anAssumptionMakesAWarning()
     {
         auto reading =

@@ -1,4 +1,4 @@
-// An opened cluster has the faults of its deployment, invents none, and lists how it differs.
+// Tests that a cluster opened from a deployment reproduces its faults, adds none, and lists how it differs.
 
 #include "base/text.h"
 #include "check/linter.h"
@@ -22,14 +22,19 @@ const std::string routes = "route: {receiver: crew, group_wait: 2s, group_by: [a
                            "receivers: [{name: crew, webhook_configs: [{url: 'http://bell.example/'}]}]\n";
 const std::string rules = "groups: [{name: sea, rules: [{alert: Tide, expr: vector(1), for: 10s}]}]\n";
 
-/// A Prometheus `eye`, and Alertmanagers `horn-0` and so on.
+/// Generates Compose or Kubernetes files for a Prometheus named `eye` and Alertmanagers named `horn-0`, `horn-1` and so
+/// on.
 struct Harbour {
     bool isKubernetes = false;
     std::size_t count = 2;
+    /// The addresses that Prometheus sends alerts to, and the values of --cluster.peer.
     std::vector<std::string> told = {}, peers = {};
+    /// An additional Alertmanager flag, and the ports that a NetworkPolicy allows besides 9093 (", {port: 9094}").
+    /// There is no policy if the latter is empty.
     std::string flag = {}, policy = {};
 
     std::string host(std::size_t i) const { return "horn-" + std::to_string(i) + (isKubernetes ? ".horn" : ""); }
+    /// Adds every Alertmanager as an alert target and as a peer.
     Harbour& sound()
     {
         for (std::size_t i = 0; i < count; ++i) {
@@ -144,6 +149,7 @@ Result<deploy::ClusterFiles> clusterFrom(const Texts& texts)
     return deploy::clusterOf(deploy::readDeployment(texts).deployment, "Harbour");
 }
 
+/// Returns a HelmRelease of kube-prometheus-stack with these `values`.
 Texts stack(const std::string& values)
 {
     return {{"release.yaml",
@@ -160,7 +166,7 @@ class KeptFaultsTest : public QObject {
     using Harbour = kept_faults::Harbour;
 
 private Q_SLOTS:
-    /// And where it says nothing, all is well.
+    /// For random faults, the cluster misbehaves if and only if `halab check` reports a finding.
     void whatCheckReportsIsShown()
     {
         const int seed = qEnvironmentVariableIsSet("HALAB_SEED") ? qEnvironmentVariableIntValue("HALAB_SEED") : 1;
@@ -194,7 +200,8 @@ private Q_SLOTS:
             const std::string about = "seed " + std::to_string(seed) + ", case " + std::to_string(i) + ": " +
                 joined(found) + "\n" + harbour.arguments() + "\n" + harbour.prometheus() + cluster.said();
             QVERIFY2(isApart == (!seeAll || losesUdp), about.c_str());
-            // Where gossip is switched off, `check` has no word for alerts that go to its port. They are lost.
+            // If gossip is disabled, `check` has no separate finding for alerts sent to the gossip port, although they
+            // are lost.
             const bool goAstray =
                 found.contains("cluster-switched-off") && joined(harbour.told).find(":9094") != std::string::npos;
             QVERIFY2((isUntold || goAstray) == !areTold, about.c_str());
@@ -351,7 +358,7 @@ private Q_SLOTS:
         QCOMPARE(cluster.notified("LampGone"), 1);
     }
 
-    /// With the label that the operator drops, and an address that Flux fills in.
+    /// Covers the replica label that the operator drops, and a URL with a Flux variable.
     void theOperatorsPairNotifiesOnce()
     {
         OpenedCluster cluster(kept_faults::clusterFrom(kept_faults::stack(

@@ -1,4 +1,4 @@
-// What is the user's stays, in a cluster of their own and in an export, or it is said.
+// Tests that the user's settings are preserved in a generated cluster and in an export, or that the change is reported.
 
 #include "analysis/cluster/cluster.h"
 #include "deploy/export_support.h"
@@ -99,7 +99,7 @@ private Q_SLOTS:
             QVERIFY2(has("`prom/alertmanager:v0.27.0`: ") && has("`prom/prometheus:v2.45.0`: "), text.c_str());
     }
 
-    /// The closest release that a node can answer as, and that is said.
+    /// A node emulates the closest supported release, and a note reports the difference.
     void releases()
     {
         const auto cluster = deploy::clusterOf(mine(), "compose.yaml");

@@ -1,4 +1,4 @@
-// What an export writes for Kubernetes is read back as what it is.
+// Tests that reading the example Kubernetes and operator exports yields the expected deployment.
 
 #include "deploy/sources/source.h"
 #include "support/examples.h"
@@ -99,7 +99,7 @@ private Q_SLOTS:
         QCOMPARE(namesOf(deployment.ofKind(Kind::Prometheus)),
             (std::vector<std::string>{"prometheus-ha-0", "prometheus-ha-1"}));
 
-        // What the operator adds by itself.
+        // The operator adds these settings implicitly.
         const Server& alertmanager = *deployment.server("alertmanager-ha-0");
         QCOMPARE(alertmanager.flagsNamed("cluster.peer").size(), 3U);
         QCOMPARE(alertmanager.flag("cluster.label")->value, std::string("monitoring/ha"));

@@ -1,4 +1,4 @@
-// What manifests say about pods, one fact at a time.
+// Tests reading Kubernetes manifests, one pod property at a time.
 
 #include "kubernetes_texts.h"
 #include "support/registry.h"
@@ -53,7 +53,7 @@ private Q_SLOTS:
         QCOMPARE(reading.errors.front().file, std::string("broken.yaml"));
         QVERIFY(reading.errors.front().line > 30);
         QCOMPARE(reading.deployment.servers.size(), 2U);
-        // Something is there that nobody can read: what seems to be missing may be in it.
+        // An unreadable manifest could contain the disruption budget that seems to be missing.
         QCOMPARE(reading.deployment.resources.front().mayBeDrainedTogether, Answer::Unknown);
     }
 
@@ -74,7 +74,8 @@ private Q_SLOTS:
         QVERIFY(!server.flag("cluster.advertise-address")->known);
         QCOMPARE(server.flag("cluster.peer-name")->value, std::string("alertmanager-1"));
         QCOMPARE(server.flag("web.external-url")->value, std::string("http://alerts.example"));
-        QCOMPARE(server.flag("log.level")->value, std::string("$(NOBODY)")); // as Kubernetes leaves it
+        // Kubernetes leaves an undefined variable unexpanded
+        QCOMPARE(server.flag("log.level")->value, std::string("$(NOBODY)"));
         QVERIFY(!server.areFlagsKnown); // $(MORE) may be any flag
         QCOMPARE(server.environment.at("HOSTNAME").value, std::string("alertmanager-1"));
     }
@@ -122,7 +123,7 @@ private Q_SLOTS:
             false, "mountPath: /alertmanager, subPathExpr: $(HOSTNAME)");
         row("NFS", "nfs: {server: 192.0.2.1, path: /x}", Answer::Yes, Answer::Yes, true);
         row("a folder of the node", "hostPath: {path: /srv}", Answer::Yes, Answer::No,
-            false); // which node is not known
+            false); // the node is unknown
         row("somebody's driver", "csi: {driver: disks.example}", Answer::Unknown, Answer::Unknown, false);
         row("mounted elsewhere", "persistentVolumeClaim: {claimName: data}", Answer::No, Answer::No, false,
             "mountPath: /data");
@@ -267,7 +268,7 @@ private Q_SLOTS:
         const auto deployment = readOne(alertmanagers +
             "---\napiVersion: v1\nkind: Service\nmetadata: {name: outside, namespace: monitoring}\n"
             "spec: {type: ExternalName, externalName: alerts.example}\n");
-        QCOMPARE(deployment.fronts.back().names.front(), std::string("outside")); // the name is somebody's
+        QCOMPARE(deployment.fronts.back().names.front(), std::string("outside")); // the name still counts as defined
         QVERIFY(deployment.fronts.back().servers.empty());
     }
 

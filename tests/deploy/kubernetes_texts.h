@@ -1,6 +1,6 @@
 #pragma once
 
-// Small manifests, as people write them.
+// A small Kubernetes manifest for tests, and helpers to modify and read it.
 
 #include "deploy/sources/source.h"
 
@@ -10,7 +10,7 @@
 
 namespace halab::test::deployed {
 
-/// Puts `text` in the place of a comment `# WHERE`, indented like it.
+/// Returns `manifest` with the comment "# <marker>" replaced by `text`, at the comment's indentation.
 inline std::string with(std::string manifest, const std::string& where, std::string_view text)
 {
     const auto at = manifest.find("# " + where);
@@ -25,7 +25,7 @@ inline std::string with(std::string manifest, const std::string& where, std::str
     return manifest.replace(at, manifest.find('\n', at) + 1 - at, out);
 }
 
-/// Two Alertmanagers behind a headless Service.
+/// Two Alertmanagers behind a headless Service. The YAML comments are markers for insertAtMarker().
 inline const std::string alertmanagers = R"(apiVersion: v1
 kind: Service
 metadata: {name: alertmanager, namespace: monitoring}

@@ -1,4 +1,4 @@
-// Kustomizations are read as what they make.
+// Tests that kustomizations are read as the manifests that they would build.
 
 #include "kubernetes_texts.h"
 #include "support/registry.h"

@@ -1,4 +1,4 @@
-// Values of a chart in several files are one deployment.
+// Tests that Helm values in several files are merged into one deployment.
 
 #include "kubernetes_texts.h"
 #include "support/registry.h"
@@ -104,7 +104,7 @@ private Q_SLOTS:
         QCOMPARE(deployment.ofKind(Kind::Alertmanager).size(), 3U);
         const auto* retention = deployment.ofKind(Kind::Prometheus).front()->flag("storage.tsdb.retention.time");
         QCOMPARE(retention->value, std::string("9d"));
-        // A finding has to point to the file that says it.
+        // A finding must point to the file that sets the value.
         const Route& route = deployment.ofKind(Kind::Alertmanager).front()->alertmanager->route;
         QCOMPARE(route.groupIntervalPlace.file, lowerFile.toStdString());
         const auto lines = QString::fromStdString(texts.at(lowerFile.toStdString())).split('\n');
@@ -112,7 +112,7 @@ private Q_SLOTS:
         QTEST(layered_values_test::isAssumed(deployment), "isGuess");
     }
 
-    /// An export for the chart writes the user's own lines, and no one file has them all.
+    /// The merged document has no source text: a Helm export copies the user's lines, and no single file has them all.
     static void aConfigurationInTwoFilesIsWhole()
     {
         const auto deployment =

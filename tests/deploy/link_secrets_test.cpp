@@ -1,4 +1,4 @@
-// No secret gets into a link, however it is written; and all else stays as it is.
+// Tests that the redaction for share links removes secrets in any notation and leaves everything else unchanged.
 
 #include "base/yaml.h"
 #include "host/world.h"
@@ -14,7 +14,7 @@ class LinkSecretsTest : public QObject {
     Q_OBJECT
 
 private Q_SLOTS:
-    /// Each secret has "hush" in it, or "HUSH".
+    /// Every secret contains "hush" or "HUSH".
     void aSecretGoes_data()
     {
         QTest::addColumn<QString>("name");
@@ -106,7 +106,7 @@ private Q_SLOTS:
         QCOMPARE(cleaned("# was sesame\npassword: x\n"), "#\npassword: removed\n");
     }
 
-    /// They have no secrets, and are a large sample of what teachers write.
+    /// The built-in labs have no secrets and are a large sample of what teachers write.
     void ourLabsStayAsTheyAre()
     {
         const auto machine = makeMachineHost();

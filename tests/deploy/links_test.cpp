@@ -1,4 +1,4 @@
-// Links: their text and what happens to it on its way, their bounds, and their runs.
+// Tests share links: their encoding, recovery from mangling in transit, limits, and replay.
 
 #include "base/text.h"
 #include "base/words.h"
@@ -23,16 +23,19 @@ class LinksTest : public QObject {
 
     using Place = lab::journal::Place;
 
+    // Parses the link in `text` and replays its run to the end, within `workBudget`.
     static Result<links::Arrival> opened(const std::string& text, Duration work = 10min)
     {
         return links::readLink(text).and_then(
             [&](const links::Link& link) { return finished(links::LinkPlayer(link, test::labsOfLinks(), work)); });
     }
+    /// Returns the error from opening the link in `text`, or "it opens".
     static std::string errorOf(const std::string& text)
     {
         const auto arrival = opened(text);
         return arrival ? "it opens" : arrival.error().toString();
     }
+    // Returns a link to a lab with one Alertmanager and one receiver. `extraYaml` is appended to its lab.yaml.
     static links::Link oneNode(const std::string& more = {})
     {
         return links::clusterDraft("one",
@@ -103,7 +106,7 @@ private Q_SLOTS:
         for (auto at = whole.rfind('-') + 1; at < whole.size(); ++at) {
             auto changed = whole;
             changed[at] = changed[at] == 'x' ? 'y' : 'x';
-            const auto read = links::readLink(changed); // some bits of gzip say nothing
+            const auto read = links::readLink(changed); // some gzip bits do not affect the content
             QVERIFY(read ? "#" + links::fragmentOf(*read) == whole
                          : read.error().message.starts_with("The link is incomplete"));
         }
@@ -231,7 +234,7 @@ private Q_SLOTS:
         QVERIFY2(trace.find("no such file or directory") != std::string::npos, trace.c_str());
     }
 
-    /// In another language, too.
+    /// The trace must also be identical if the link is opened in another language.
     void aMomentHasTheTraceOfItsRun_data()
     {
         QTest::addColumn<QString>("lab");
@@ -347,7 +350,8 @@ private Q_SLOTS:
         QCOMPARE(lab::readRecording(arrival.recording).value().length(), link.until.at);
     }
 
-    /// Never write these files anew: people have such links. Their traces may differ, which the opener is told.
+    /// Never regenerate these files: users have links in this format. Their traces may differ, which is reported on
+    /// opening.
     void linksOfVersion1Open_data()
     {
         QTest::addColumn<int>("kind");

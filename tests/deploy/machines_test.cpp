@@ -4,7 +4,7 @@
 using namespace halab;
 using test::told;
 
-/// Packages, units of systemd, and configurations by themselves.
+/// Tests reading servers from package defaults, systemd and Podman units, and standalone config files.
 class MachinesTest : public QObject {
     Q_OBJECT
 
@@ -140,7 +140,7 @@ private Q_SLOTS:
         QCOMPARE(files, (std::vector<std::string>{"a/compose.yaml:3", "b/conf/prometheus.yml:2"}));
     }
 
-    // Who names one file alone has not shown what stands beside it.
+    // If the user names a single file, the files next to it are unknown, not missing.
     void aFileByItselfSaysNothingAboutOthers()
     {
         const std::map<std::string, std::string> texts{{"prometheus.yml", "rule_files: [rules.yml]\n"}};

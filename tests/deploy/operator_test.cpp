@@ -1,4 +1,4 @@
-// Resources of prometheus-operator, with what the operator makes of them.
+// Tests that Prometheus Operator resources are read as the servers that the operator would create.
 
 #include "kubernetes_texts.h"
 #include "support/registry.h"
@@ -44,6 +44,7 @@ std::string changed(const char* before, const char* after)
     return QString(pair).replace(before, after).toStdString();
 }
 
+/// Returns an AlertmanagerConfig that routes the alert named `alert` to a webhook.
 std::string configuration(const char* alert)
 {
     return std::string("apiVersion: monitoring.coreos.com/v1alpha1\nkind: AlertmanagerConfig\n"
@@ -163,7 +164,8 @@ private Q_SLOTS:
         QCOMPARE(setup.jobs.front().interval, Duration(15s));
         QCOMPARE(setup.jobs.front().targets.discovered.size(), 1U);
         QCOMPARE(setup.externalLabels.at("prometheus_replica").value, std::string("prometheus-k8s-1"));
-        QVERIFY(!readOne(pair).server("prometheus-k8s-1")->prometheus->areJobsKnown); // they must be elsewhere
+        // the monitors must be defined elsewhere
+        QVERIFY(!readOne(pair).server("prometheus-k8s-1")->prometheus->areJobsKnown);
     }
 
     void anAlertmanagerConfigIsARouteMore()
@@ -171,7 +173,7 @@ private Q_SLOTS:
         const auto deployment = readOne(pair + configuration("Down"));
         const auto& setup = *deployment.server("alertmanager-main-0")->alertmanager;
         QCOMPARE(setup.route.routes.size(), 1U);
-        QCOMPARE(setup.route.routes.front().repeatInterval, Duration(6h)); // of the route above it
+        QCOMPARE(setup.route.routes.front().repeatInterval, Duration(6h)); // inherited from the parent route
         const std::string receiver = "monitoring/heartbeat/outside";
         QCOMPARE(setup.receiver(receiver)->integrations.size(), 1U);
         QCOMPARE(

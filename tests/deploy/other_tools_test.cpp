@@ -1,4 +1,4 @@
-// Who gives HA Lab files of a tool that it does not read hears what to give it instead.
+// Tests that files of an unsupported tool produce a message that says what to provide instead.
 
 #include "deploy/sources/other_tools.h"
 #include "support/registry.h"
@@ -38,7 +38,7 @@ private Q_SLOTS:
         QFETCH(std::string, name);
         QFETCH(std::string, text);
         QFETCH(std::string, said);
-        // Files that come first by their names, and are about something else.
+        // Add unrelated files that sort first by name.
         const std::map<std::string, std::string> files{
             {"a.tf", "bucket = 1"}, {"a/roles/ceph.yml", "a: b\n"}, {name, text}};
         const auto why = halab::deploy::whyNothingIsThere(halab::deploy::readDeployment(files));

@@ -1,4 +1,5 @@
-// What fails together, from each kind of source into a lab, and through an export and back.
+// Tests that failure domains (machines, zones and volumes) carry over from each deployment format into a lab, and
+// through an export and back.
 
 #include "analysis/cluster/cluster_nodes.h"
 #include "analysis/cluster/pictured_export.h"
@@ -20,7 +21,8 @@ namespace placement_test {
 
 using Nodes = std::vector<lab::NodeSpec>;
 
-/// "zone-a/node-1: horn-0 bell-0?!; …": a ? may share its machine, a ! has no volume. "-" is no machine.
+/// Formats the nodes per machine, e.g. "zone-a/node-1: horn-0 bell-0?!; …". "?" marks a node that may share its
+/// machine, "!" one without a volume, and "-" stands for no machine.
 std::string seatsOf(const Nodes& nodes, const lab::Site& site, bool withStandIns = false)
 {
     std::map<std::string, std::string> seats;
@@ -43,7 +45,7 @@ Result<lab::Exercise> loaded(const deploy::ClusterFiles& files)
     return lab::loadExercise(disk, "/lab");
 }
 
-/// As it is saved, and opened again.
+/// Converts the deployment to a lab, saves it and loads it again.
 Result<lab::Exercise> opened(const Texts& texts)
 {
     const auto cluster = deploy::nodesOf(deploy::readDeployment(texts).deployment);
@@ -94,6 +96,7 @@ Texts units(const std::string& jobs)
     return out;
 }
 
+/// Builds a cluster with `counts`, applies `changes`, and returns it as a deployment.
 deploy::Deployment designed(const deploy::ClusterCounts& counts, const std::vector<lab::Redesign>& changes = {})
 {
     auto exercise = *loaded(deploy::buildCluster(counts));
@@ -115,6 +118,7 @@ private Q_SLOTS:
         struct Case {
             const char* name;
             Texts texts;
+            /// The expected result of formatPlacement(), and a text that the lab's description must contain.
             const char *seats, *note;
         };
         const auto file = [](const std::string& text) { return Texts{{"all.yaml", text}}; };
@@ -190,11 +194,11 @@ private Q_SLOTS:
             QVERIFY2(exercise, exercise ? "" : (one.name + (": " + exercise.error().toString())).c_str());
             const bool hasPrometheus =
                 !deploy::readDeployment(one.texts).deployment.ofKind(deploy::Kind::Prometheus).empty();
-            std::erase_if(exercise->nodes, [&](const auto& node) { // the workshop's
-                return node.kind == lab::NodeKind::Prometheus && !hasPrometheus;
-            });
+            // drop the Prometheus that is added if the deployment has none
+            std::erase_if(exercise->nodes,
+                [&](const auto& node) { return node.kind == lab::NodeKind::Prometheus && !hasPrometheus; });
             for (auto& node : exercise->nodes)
-                if (one.texts.contains("values.yaml")) // a chart makes long names
+                if (one.texts.contains("values.yaml")) // shorten the chart's long names
                     node.name = "@" + node.name.substr(node.name.size() - 1);
             QCOMPARE(one.name + (": " + seatsOf(exercise->nodes, exercise->site)),
                 one.name + (": " + std::string(one.seats)));
@@ -275,7 +279,7 @@ private Q_SLOTS:
         struct Case {
             const char* target;
             int machines;
-            const char* seats; ///< of the kinds, by their first letters
+            const char* seats; ///< the expected servers per machine: "a" for Alertmanager, "p" for Prometheus
         };
         deploy::Answers answers;
         answers.notifications = "https://pager.example.org/";
@@ -296,7 +300,7 @@ private Q_SLOTS:
             const auto again = opened(texts);
             QVERIFY2(again, one.target);
             const auto links = lab::wiringOf(*again);
-            for (const auto& node : again->nodes) // also where its address has become a secret
+            for (const auto& node : again->nodes) // every receiver is linked, even if its URL moved into a secret
                 QVERIFY2(std::ranges::find(links, node.name, &lab::LinkView::to) != links.end() ||
                         node.kind != lab::NodeKind::Receiver,
                     node.name.c_str());

@@ -1,5 +1,4 @@
-// What the linter says about small deployments of the kinds that people have: all that it says, and nothing where
-// there is nothing.
+// Tests that the linter reports exactly the expected rules for small, realistic deployments, without false positives.
 
 #include "check/linter.h"
 #include "support/registry.h"
@@ -12,7 +11,7 @@ namespace {
 
 using Texts = std::map<std::string, std::string>;
 
-/// One Alertmanager of a compose file, with these arguments and these lines.
+/// Returns a Compose file with one Alertmanager that has these `arguments`, followed by `extraLines`.
 std::string composeMember(const std::string& arguments, const std::string& more = {})
 {
     return "services:\n  horn:\n    image: prom/alertmanager:v0.28.1\n    volumes: ['silences:/alertmanager']\n"
@@ -20,14 +19,14 @@ std::string composeMember(const std::string& arguments, const std::string& more 
         arguments + "]\n" + more + "volumes: {silences: }\n";
 }
 
-/// The script of one machine.
+/// Returns a script that starts one Alertmanager with these Docker `options` and server `arguments`.
 std::string script(const std::string& options, const std::string& arguments)
 {
     return "docker run -d --name horn -v silences:/alertmanager " + options +
         " prom/alertmanager:v0.28.1 --storage.path=/alertmanager " + arguments + "\n";
 }
 
-/// Two Prometheus servers, "eye-1" and "eye-2", with a configuration each.
+/// Returns a Compose deployment of two Prometheus servers, "eye-1" and "eye-2", with the configs `first` and `second`.
 Texts pairOf(const std::string& first, const std::string& second, const std::string& rules = {})
 {
     std::string services = "services:\n", volumes = "volumes:\n";
@@ -43,7 +42,7 @@ Texts pairOf(const std::string& first, const std::string& second, const std::str
     return out;
 }
 
-/// A configuration with a replica label; "@" is the server's number.
+/// Prepends a replica label to the config `text`, and replaces each "@" with `number`.
 std::string configuration(std::string text, char number)
 {
     text = "global: {external_labels: {replica: r@}}\n" + text;
@@ -59,7 +58,7 @@ Texts pairWith(const std::string& text, const std::string& rules = {})
     return pairOf(configuration(text, '1'), configuration(text, '2'), rules);
 }
 
-/// A unit for each of two machines, whose peers are sought at the wrong port.
+/// Returns a systemd unit in `folder` for each of two machines. Both use the wrong port for their peer.
 Texts unitsIn(const std::string& folder)
 {
     Texts out;
@@ -70,7 +69,7 @@ Texts unitsIn(const std::string& folder)
     return out;
 }
 
-/// The rules that speak, each once.
+/// Returns the names of the triggered lint rules: sorted, unique and separated by spaces.
 std::string rulesIn(const Texts& texts)
 {
     std::set<std::string> rules;
@@ -128,7 +127,7 @@ const std::vector<Practice>& practices()
                       tellsOwn = "--cluster.advertise-address=198.51.100.11:9094";
 
     static const std::vector<Practice> all{
-        // The machine's network has the machine's address.
+        // A container on the host network has the machine's address.
         {"host network", {{"compose.yaml", composeMember(peer, "    network_mode: host\n")}}, ""},
         {"host network of a stack",
             {{"compose.yaml",
@@ -138,7 +137,7 @@ const std::vector<Practice>& practices()
             ""},
         {"host network of a script", {{"up.sh", script("--network host", peers)}}, ""},
 
-        // Ports of containers whose peers are elsewhere.
+        // Published ports of containers whose peers are on other machines.
         {"gossip is not published", {{"compose.yaml", composeMember(peer + ", " + told, "    ports: ['9093:9093']\n")}},
             "cluster-not-connected"},
         {"it is published to this machine alone",
@@ -165,17 +164,17 @@ const std::vector<Practice>& practices()
                     script("", "--cluster.peer=198.51.100.11:9094 --cluster.advertise-address=198.51.100.12:9094")}},
             "cluster-not-connected"},
 
-        // Alerts that nobody can send.
+        // Prometheus servers with and without alerts and Alertmanagers.
         {"no Alertmanager is told", pairWith(telling(""), alerts), "one-machine"},
         {"one is told", pairWith(telling("'10.0.0.6:9093'"), alerts),
             "no-dead-mans-switch one-machine replica-label-in-alerts"},
         {"there are no alerts", pairWith(telling("'10.0.0.6:9093'"), "groups: []\n"), "one-machine"},
 
-        // Storage in a Swarm is a node's.
+        // In a Swarm, a volume is local to its node.
         {"a volume on two nodes", {{"stack.yml", pinnedTo("quay2")}}, ""},
         {"a volume on one node", {{"stack.yml", pinnedTo("quay1")}}, "shared-data-folder"},
 
-        // Who scrapes itself under a name of its own does the same as the other one.
+        // Replicas that differ only in the name of their self-scrape job count as equal.
         {"a job for itself",
             pairWith(std::string(watched) + "- job_name: eye-@\n  static_configs: [{targets: ['localhost:9090']}]\n"),
             "one-machine"},
@@ -191,7 +190,7 @@ const std::vector<Practice>& practices()
         {"two shards", {{"eye.yaml", shards + "1\n"}}, ""},
         {"two shards of two", {{"eye.yaml", shards + "2\n"}}, "drained-together same-node"},
 
-        // Charts, and what they were like.
+        // Helm charts, including older versions.
         {"the chart's own Alertmanager of old",
             {{"values.yaml",
                 "server: {persistentVolume: {enabled: true}}\nserverFiles: {}\nalertmanagerFiles:\n  "
@@ -206,7 +205,7 @@ const std::vector<Practice>& practices()
                 "  podDisruptionBudget: {enabled: true}\n  config:\n    route: {receiver: crew, repeat_interval: 1h}\n"
                 "    receivers: [{name: crew, webhook_configs: [{url: 'https://crew.example.org/'}]}]\n"
                 "prometheus: {enabled: false}\n"}},
-            "chart-ignores-it file-refused same-node"}, // the receiver of the chart's own route is gone, too
+            "chart-ignores-it file-refused same-node"}, // the receiver of the chart's default route is missing too
 
         {"a chart of another house with the same name",
             {{"values.yaml",
@@ -219,7 +218,7 @@ const std::vector<Practice>& practices()
                 "  valuesContent: 'config: null'\n"}},
             "single"},
 
-        // What is filled in later, and what lies beside.
+        // Templates, local copies of mounted files, and sidecars.
         {"a template of arguments",
             {{"compose.yaml",
                 composeMember("'--cluster.peer={{ other }}:9094', '--cluster.advertise-address={{ own }}:9094'",
@@ -237,7 +236,7 @@ const std::vector<Practice>& practices()
                 "docker run --name boat thanosio/thanos:v0.39.2 sidecar --tsdb.path /prometheus\n"}},
             "single"},
 
-        // Names that lead to several, and names that lead to none.
+        // Names that resolve to several servers or to none.
         {"on every node of a Swarm, behind one name",
             {{"stack.yml",
                  "services:\n  eye:\n    image: prom/prometheus:v3.5.0\n    configs: [{source: eye, target: "
@@ -266,7 +265,7 @@ const std::vector<Practice>& practices()
                 "spec: {maxUnavailable: 1, selector: {matchLabels: {app: horn}}}\n"}},
             "cluster-not-connected"},
 
-        // Machines by their folders.
+        // Machines that are inferred from the folder layout.
         {"machines by their /etc",
             {{"quay1/etc/prometheus/prometheus.yml", configuration(telling("'10.0.0.6:9093'"), '1')},
                 {"quay1/etc/prometheus/rules.yml", beat},
@@ -309,7 +308,7 @@ private Q_SLOTS:
         QCOMPARE(rulesIn(one.texts), std::string(one.expected));
     }
 
-    /// A wish is less than a rule, and nothing at all is less than a wish.
+    /// Preferred anti-affinity gives a hint. Older charts have none by default, which gives a warning.
     void anOlderChartHasNoWish()
     {
         const auto severityIn = [](const std::string& version) {
@@ -327,7 +326,7 @@ private Q_SLOTS:
             QVERIFY2(severityIn(version) == deploy::lint::Severity::Hint, version);
     }
 
-    /// When something is lost, and what the release that runs there can do about it.
+    /// A finding says when the data is lost on this platform, and suggests only flags that the release supports.
     void findingsFitTheirServers_data()
     {
         QTest::addColumn<QString>("file");

@@ -1,4 +1,4 @@
-// The rule about probes, on manifests, resources of the operator and values of its chart.
+// Tests the lint rule killed-while-replaying on the probes in manifests, operator resources and Helm values.
 
 #include "check/linter.h"
 #include "kubernetes_texts.h"
@@ -11,7 +11,7 @@ private Q_SLOTS:
     void findings_data()
     {
         QTest::addColumn<QString>("text");
-        QTest::addColumn<QString>("found"); // "LINE PROBE TIME"; empty: nothing
+        QTest::addColumn<QString>("found"); // "LINE PROBE TIME", or empty for no finding
         const auto plain = [](const char* name, QString probes, const char* found, const char* image = "prometheus") {
             probes.replace("READY", "httpGet: {path: /p/-/ready, port: 9090}");
             probes.replace("HEALTHY", "httpGet: {path: /-/healthy, port: 9090}");

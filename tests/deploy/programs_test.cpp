@@ -3,7 +3,7 @@
 
 using namespace halab;
 
-/// What an image's name and a command line tell.
+/// Tests deriving a server's kind, version and flags from its image name and command line.
 class ProgramsTest : public QObject {
     Q_OBJECT
 

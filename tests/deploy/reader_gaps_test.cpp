@@ -1,4 +1,5 @@
-// Whatever a reader of files passes over, cuts off, assumes or cannot parse is a gap at its place.
+// Tests that whatever a deployment reader skips, truncates, assumes or cannot parse is recorded as a gap with its
+// location.
 
 #include "base/text.h"
 #include "check/linter.h"
@@ -19,7 +20,7 @@ using Texts = std::map<std::string, std::string>;
 const std::string deskRoute = "route: {receiver: desk}\nreceivers: [{name: desk}]\n";
 const std::string run = "docker run --name horn prom/alertmanager:v0.28.1\n";
 
-/// `more` begins in line 5.
+/// Returns `otherFiles` plus a Compose file with one Alertmanager, in which `extraYaml` starts at line 5.
 Texts compose(const std::string& more, Texts others = {})
 {
     others["compose.yaml"] = "services:\n  horn:\n    image: prom/alertmanager:v0.28.1\n"
@@ -40,7 +41,7 @@ std::string operated(const std::string& spec)
     return "apiVersion: monitoring.coreos.com/v1\nkind: Alertmanager\nmetadata: {name: horn}\nspec: " + spec + "\n";
 }
 
-/// `more` begins in line 2.
+/// Returns a kustomization of one StatefulSet, in which `extraYaml` starts at line 2.
 Texts kustomized(const std::string& more)
 {
     return {{"kustomization.yaml", "resources: [horn.yaml]\n" + more}, {"horn.yaml", workload("StatefulSet")}};
@@ -48,6 +49,7 @@ Texts kustomized(const std::string& more)
 
 std::string repeated(const char* text, int count) { return QString(text).repeated(count).toStdString(); }
 
+/// Returns an env file with more variables than the reader accepts.
 std::string manyVariables()
 {
     std::string out;
@@ -56,6 +58,7 @@ std::string manyVariables()
     return out;
 }
 
+/// Adds a test row. `gap` has the form "REASON ASPECT FILE:LINE".
 void row(const char* name, const Texts& texts, const char* gap) { QTest::newRow(name) << texts << gap; }
 
 void rowsOfContainers()

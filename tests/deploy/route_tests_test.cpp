@@ -1,4 +1,5 @@
-// `halab test notifications` over the files in notifications/: what passes, what a failure shows, what a file is told.
+// Tests `halab test notifications` with the fixtures in notifications/: passing cases, the explanation of failures, and
+// errors in test files.
 
 #include "deploy/export_support.h"
 #include "host/world.h"
@@ -19,7 +20,8 @@ class RouteTestsTest : public QObject {
         return file.open(QIODevice::ReadOnly) ? file.readAll().toStdString() : std::string();
     }
 
-    /// All that is printed for t.yml, which lies beside those files. `config` replaces alertmanager.yml.
+    /// Runs `tests` as the file t.yml next to the fixtures, and returns the output. A non-empty `config` replaces
+    /// alertmanager.yml.
     static QString printed(const QString& tests, const QString& config = {}, const char* like = "0.33")
     {
         std::map<std::string, std::string> files{{"/t.yml", tests.toStdString()}};
@@ -40,7 +42,8 @@ class RouteTestsTest : public QObject {
         return QString::fromStdString(out);
     }
 
-    /// `says`: pieces in their order, with | between them; empty: the tests pass.
+    /// Verifies that `out` reports a failure that contains the "|"-separated parts of `expected` in order, or success
+    /// if `expected` is empty. It must never contain a secret.
     static void expectSaid(const QString& out, const QString& says)
     {
         QVERIFY2(
@@ -257,7 +260,7 @@ private Q_SLOTS:
         add("webhook", "url_file: ../url, http_config: {tls_config: {ca_file: /none}}");
         add("wechat", "api_secret: SECRET, corp_id: c, message: $");
     }
-    /// Without its service, its files and its secrets. A template's mistake fails the case.
+    /// Rendering needs neither the service nor its files and secrets. A template error fails the test case.
     static void eachIntegrationWritesItsText()
     {
         QFETCH(QString, settings);

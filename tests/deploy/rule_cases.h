@@ -1,15 +1,18 @@
 #pragma once
 
-// For each rule a mistake that it finds, and what stands near it and is none. "" = nobody has anything to say.
+// Test cases for the lint rules: for each rule, a mistake that it must report and similar configurations that it must
+// accept.
 
 #include "sound_pair.h"
 
 namespace halab::test::deployed {
 
+/// Changes to the valid deployment of valid_pair.h, and the lint rule that they should trigger.
 struct RuleCase {
     const char* name;
     std::vector<TextChange> texts;
     ModelChange change;
+    /// ID of the rule that must report a finding, or an empty string if no rule may report one.
     const char* expected;
 };
 
@@ -26,7 +29,8 @@ inline ModelChange flagOfBoth(const char* first, const char* second, const char*
     };
 }
 
-/// Makes pods of a resource out of two servers.
+/// Returns a change that turns both servers of `kind` into pods of one Kubernetes resource, which `customize` can
+/// adjust.
 inline ModelChange podsOf(Kind kind, const std::function<void(Resource&)>& change)
 {
     return [=](Deployment& deployment) {
@@ -50,6 +54,7 @@ inline ModelChange podsOf(Kind kind, const std::function<void(Resource&)>& chang
     };
 }
 
+/// Returns a change that puts a load balancer or DNS name in front of `servers`.
 inline ModelChange frontOf(
     const char* name, const std::vector<std::string>& servers, Front::Leads leads, Answer keepsToOne)
 {
@@ -65,6 +70,7 @@ inline ModelChange frontOf(
     };
 }
 
+/// Returns a change that records a key of values.yaml as having no effect, for the given reason.
 inline ModelChange ignoring(Ignored::Why why)
 {
     return [=](Deployment& deployment) {
@@ -73,7 +79,8 @@ inline ModelChange ignoring(Ignored::Why why)
     };
 }
 
-/// One server has another alertmanager.yml than the others, in a file of its own.
+/// Returns a change that gives `server` its own copy of alertmanager.yml, with the (old, new) text replacements
+/// applied.
 inline ModelChange ownAlertmanagerYml(
     const char* server, const std::vector<std::pair<std::string, std::string>>& changes)
 {

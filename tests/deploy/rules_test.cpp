@@ -1,4 +1,4 @@
-// Each rule of the linter finds its mistake, and keeps quiet in the neighbouring case.
+// Tests that each lint rule reports its mistake and accepts similar, correct configurations.
 
 #include "check/rule.h"
 #include "rule_cases.h"
@@ -43,12 +43,12 @@ private Q_SLOTS:
         for (const deploy::lint::Rule& rule : deploy::lint::rules()) {
             QVERIFY2(found.contains(rule.id), std::string(rule.id).c_str());
             QVERIFY(!rule.found.empty() && !rule.happens.empty() && !rule.fix.empty() && rule.look != nullptr);
-            // A comment that allows one would allow the other, too.
+            // IDs must be unique, or one "halab: allow" comment would suppress two rules.
             QVERIFY2(names.insert(rule.id).second, ("two rules are called " + std::string(rule.id)).c_str());
         }
     }
 
-    /// Members with other times recognise what the other one has sent.
+    /// This is only a warning, because peers with different timings still deduplicate each other's notifications.
     void anotherTimeIsAWarningAtItsLine()
     {
         const auto found = pair::findingsAfter(

@@ -1,4 +1,5 @@
-// A lab that runs is exported as it is now: what was changed in it is there, what its timing has shortened is not.
+// Tests the export of a running lab. It includes the user's changes, but not the intervals shortened by the lab's
+// timing.
 
 #include "analysis/running_lab.h"
 #include "deploy/export_support.h"
@@ -55,7 +56,7 @@ private Q_SLOTS:
         const auto now = exportNow(*session);
         const auto& rules = now.at("conf/rules.yml");
         QVERIFY2(rules.find("alert: SomebodyLeft") != std::string::npos, rules.c_str());
-        QVERIFY2(rules.find("for: 1m") != std::string::npos, rules.c_str()); // the lesson's was shorter
+        QVERIFY2(rules.find("for: 1m") != std::string::npos, rules.c_str()); // the running lab used a shorter duration
         QVERIFY2(
             now.at("compose.yaml").find("--query.timeout=30s") != std::string::npos, now.at("compose.yaml").c_str());
     }

@@ -1,4 +1,4 @@
-// Passes the table of secrets through every output.
+// Tests that no secret of secret_table.h leaks into exports, links, recordings, findings or error messages.
 
 #include "analysis/cluster/cluster.h"
 #include "base/gzip_stream.h"

@@ -1,6 +1,7 @@
 #pragma once
 
-// The table of secrets that every output is tested with. Each secret contains "hush", in either case.
+// Configurations full of secrets, for testing that no output leaks one. Each secret contains "hush" in upper or lower
+// case.
 
 #include "alertmanager/config/schema.h"
 #include "base/text.h"
@@ -14,12 +15,13 @@
 
 namespace halab::test::secret_table {
 
-/// Ways to write the value V after a key. I is the indentation of a nested line, and N a unique number.
+/// Templates for the YAML scalar styles, by name. <V> is the value, <I> the indentation of a nested line, and <N> a
+/// unique number.
 inline const std::map<std::string, std::string> styles{{"plain", "<V>"}, {"single-quoted", "'<V>'"},
     {"double-quoted", "\"<V>\""}, {"literal", "|-\n<I><V>"}, {"folded", ">- # was hush\n<I><V>"},
     {"next line", "\n<I><V>"}, {"anchored", "&a<N> <V>"}, {"tagged", "!!str <V>"}, {"commented", "<V> # was hush"}};
 
-/// Writes each value after "=> " in `style`, and replaces each "HUSH" by a secret of its own.
+/// Formats each value after "=> " in `style`, and replaces "HUSH" with a secret that is unique to its line.
 inline std::string render(const std::string& text, const std::string& style, int& counter)
 {
     return joined(splitAt(text, '\n'), "\n", [&](std::string line) {
@@ -66,6 +68,7 @@ inline std::string allAlertmanagerFields()
     return text;
 }
 
+/// An alertmanager.yml with secret placeholders, as input for render().
 inline constexpr char alertmanagerFile[] = R"(global:
   smtp_smarthost: mail.example:25
   smtp_from: am@mail.example
@@ -100,6 +103,7 @@ receivers:
       X-Api-Key: => HUSH
 )";
 
+/// Scrape and remote write settings with secret placeholders, to be appended to a prometheus.yml.
 inline constexpr char scrapeConfigs[] = R"(  basic_auth:
     username: anna
     password: => HUSH

@@ -1,4 +1,4 @@
-// Configurations of other people, of any version, read for what high availability depends on.
+// Tests parsing the HA-related settings out of Prometheus and Alertmanager configurations of any version.
 
 #include "setup_texts.h"
 #include "support/registry.h"

@@ -1,6 +1,7 @@
 #pragma once
 
-// Texts of the tests beside it (moc reads into raw strings, so they are not there), as documents and files.
+// Configuration fixtures for setup_test.cpp, and helpers that wrap them as documents and files. They are in a header
+// because moc misparses raw strings.
 
 #include "deploy/sources/source.h"
 
@@ -21,7 +22,7 @@ inline File file(const std::string& path, const std::string& text)
     return {.path = path, .document = document(text, path.substr(path.rfind('/') + 1)), .mount = {}};
 }
 
-/// With keys that our own server refuses.
+/// A prometheus.yml that includes keys which our own Prometheus implementation rejects.
 inline constexpr auto prometheusText = R"yaml(global:
   scrape_interval: 15s
   scrape_protocols: [OpenMetricsText1.0.0]

@@ -1,7 +1,7 @@
 #pragma once
 
-// Two Prometheus servers and two Alertmanagers on two machines, against which no rule has anything to say, and small
-// changes to them. A model by hand: what the sources make of files is tested with them.
+// A deployment without lint findings (two Prometheus servers and two Alertmanagers on two machines), and helpers to
+// modify and lint it. The model is built directly, because the deployment readers have their own tests.
 
 #include "check/linter.h"
 #include "deploy/sources/source.h"
@@ -67,10 +67,12 @@ receivers:
     return texts;
 }
 
+/// A replacement of the first occurrence of `before` in `file` with `after`.
 struct TextChange {
     std::string file, before, after;
 };
 
+/// A function that modifies the deployment model before it is linted.
 using ModelChange = std::function<void(Deployment&)>;
 
 inline Server& serverIn(Deployment& deployment, const std::string& name)
@@ -87,6 +89,7 @@ inline void setFlag(Server& server, const std::string& name, const std::string& 
     server.flags.push_back({.name = name, .value = {.value = value, .place = server.place}});
 }
 
+/// Returns replica `number` of a correctly configured server, declared at `line` of compose.yaml.
 inline Server makeSoundServer(Kind kind, int number, int line)
 {
     const bool isPrometheus = kind == Kind::Prometheus;
@@ -116,7 +119,7 @@ inline Server makeSoundServer(Kind kind, int number, int line)
     return out;
 }
 
-/// What a change of the texts and of the model makes the rules say.
+/// Applies the changes to the valid deployment and returns its lint findings.
 inline std::vector<lint::Finding> findingsAfter(const std::vector<TextChange>& texts, const ModelChange& change = {})
 {
     Reading reading;
@@ -148,7 +151,7 @@ inline std::vector<lint::Finding> findingsAfter(const std::vector<TextChange>& t
     return lint::check(reading);
 }
 
-/// Their names, sorted.
+/// Returns the sorted rule IDs of the findings from lintWithChanges().
 inline std::vector<std::string> rulesAfter(const std::vector<TextChange>& texts, const ModelChange& change = {})
 {
     std::vector<std::string> out;

@@ -1,7 +1,7 @@
 #pragma once
 
-// JSON schemas read strictly: a field that a schema does not name is an error, as for an API server with strict
-// validation. Knows what the schemas of Kubernetes, of the operator's resources and of Compose use.
+// Validates YAML against a JSON schema. A field that the schema does not declare is an error, as in an API server with
+// strict validation. Supports the keywords used by the Kubernetes, Prometheus Operator and Compose schemas.
 
 #include "base/json.h"
 #include "base/regex.h"
@@ -16,13 +16,13 @@ namespace halab::test {
 
 class StrictSchema {
 public:
-    /// References lead into `document`.
+    /// Creates a validator that resolves "$ref" in `document`, which must outlive it.
     explicit StrictSchema(const json::Value& document)
         : m_document(document)
     {
     }
 
-    /// What is wrong with the node, with its place; empty if nothing is.
+    /// Returns the first validation error with its line and column, or an empty string if `node` is valid.
     std::string check(const json::Value& schema, const yaml::Node& node) const
     {
         if (const auto reference = schema["$ref"].text(); !reference.empty())
@@ -54,7 +54,7 @@ private:
         return std::to_string(node.line) + ":" + std::to_string(node.column) + " " + what;
     }
 
-    /// "#/definitions/service"
+    /// Returns the schema that a reference such as "#/definitions/service" points to.
     const json::Value& follow(const std::string& reference) const
     {
         const json::Value* value = &m_document;

@@ -1,6 +1,6 @@
 #pragma once
 
-// A deployment in words, so that tables of cases can say what they expect.
+// Formats parts of a deployment as compact text, for the expected values of table-driven tests.
 
 #include "base/text.h"
 #include "deploy/sources/source.h"
@@ -12,20 +12,22 @@
 
 namespace halab::test {
 
+/// Returns the value, or "?" if it is unknown.
 inline std::string told(const halab::deploy::Text& text) { return text.known ? text.value : "?"; }
 inline std::string told(halab::deploy::Answer answer)
 {
     return answer == halab::deploy::Answer::Yes ? "yes" : answer == halab::deploy::Answer::No ? "no" : "?";
 }
 
+/// Returns "address:host port:container port", followed by "t" for TCP and "u" for UDP.
 inline std::string told(const halab::deploy::Published& port)
 {
     return port.address + ":" + std::to_string(port.outside) + ":" + std::to_string(port.port) + (port.tcp ? "t" : "") +
         (port.udp ? "u" : "");
 }
 
-/// One thing about a server: "names", "flags", "env", "files", "ports", "gossip", "data", "address", "machine",
-/// "version", "kind", "place".
+/// Formats one property of a server: "names", "flags", "env", "files", "ports", "gossip", "data", "address", "machine",
+/// "version", "kind" or "place".
 inline std::string told(const halab::deploy::Server& server, std::string_view what)
 {
     std::vector<std::string> out;
@@ -68,7 +70,7 @@ inline std::string told(const halab::deploy::Server& server, std::string_view wh
     return joined(out, " ");
 }
 
-/// "NAME: …" for each server, with a bar between the things that were asked for.
+/// Returns a line "NAME: …" for each server, with the requested properties separated by " | ".
 inline std::vector<std::string> told(const halab::deploy::Deployment& deployment, const std::vector<std::string>& asked)
 {
     std::vector<std::string> out;

@@ -1,4 +1,4 @@
-// Whatever is made unreadable in a deployment, no new error appears, and the gap is named.
+// Tests that making any file or value of a deployment unreadable adds no lint error and is reported as a gap.
 
 #include "composed_pair.h"
 #include "deploy/paths.h"
@@ -18,7 +18,8 @@ class UnreadableTest : public QObject {
     Q_OBJECT
 
     struct Verdict {
-        std::set<std::string> errors, findings; ///< their rules
+        std::set<std::string> errors, findings; ///< rule IDs of the errors, and of the findings of any severity
+        /// One line of text for each part of the deployment that could not be checked.
         std::set<std::string> gaps;
         bool hasServers = false;
     };
@@ -28,7 +29,8 @@ class UnreadableTest : public QObject {
         const auto reading = deploy::readDeployment(files);
         Verdict out;
         for (const auto& one : deploy::lint::check(reading)) {
-            if (!deploy::lint::isOfLoader(one) || one.severity != deploy::lint::Severity::Hint) // names the gap itself
+            // loader hints report the gap
+            if (!deploy::lint::isOfLoader(one) || one.severity != deploy::lint::Severity::Hint)
                 out.findings.insert(one.rule);
             if (one.severity == deploy::lint::Severity::Error)
                 out.errors.insert(one.rule);
@@ -40,6 +42,7 @@ class UnreadableTest : public QObject {
         return out;
     }
 
+    /// Returns the files in `folder`, or the built-in Compose fixture if `folder` is empty.
     static deploy::Files filesOf(const QString& folder)
     {
         if (folder.isEmpty())
@@ -124,7 +127,7 @@ private Q_SLOTS:
             const auto after = verdictOn(files);
             if (!std::ranges::includes(before.errors, after.errors))
                 failures += "\na new error: " + what;
-            // A value that no rule asks for leaves no gap.
+            // A value that no rule reads needs no gap.
             else if (after.hasServers && after.findings != before.findings && after.gaps == before.gaps)
                 failures += "\nno gap is named: " + what;
         }

@@ -1,4 +1,4 @@
-// Several ways to start one stack are not mixed, and a script says which one is meant.
+// Tests that alternative definitions of one stack are not merged, and that a deploy script selects among them.
 
 #include "analysis/cluster/server_node.h"
 #include "base/text.h"

@@ -1,5 +1,5 @@
-// What a rule says about small deployments, and about their neighbours: where flags, labels or targets may come from
-// elsewhere, there is no error.
+// Tests whether lint rules report small deployments and their close variants. If flags, labels or targets may come from
+// a source that we cannot read, no error may be reported.
 
 #include "check/linter.h"
 #include "support/registry.h"
@@ -12,6 +12,7 @@ namespace {
 
 using Texts = std::map<std::string, std::string>;
 
+/// A deployment, and whether `rule` must report a finding for it.
 struct Verdict {
     const char* name;
     Texts texts;
@@ -19,7 +20,7 @@ struct Verdict {
     bool isSaid;
 };
 
-/// Two Alertmanagers without peers, in a manifest.
+/// Returns a StatefulSet of two Alertmanagers without peers. `container` holds the container's fields as YAML.
 std::string pods(const std::string& container)
 {
     return "apiVersion: apps/v1\nkind: StatefulSet\nmetadata: {name: horn}\nspec:\n  replicas: 2\n  serviceName: horn\n"
@@ -32,7 +33,7 @@ std::string services(const std::string& service)
     return "services:\n  horn-1: " + service + "\n  horn-2: " + service + "\n";
 }
 
-/// A Prometheus on a machine of its own. Its targets stand in a list.
+/// Returns the files of a Prometheus on its own machine, which finds `target` through file-based discovery.
 Texts harbour(const std::string& machine, const std::string& labels, const std::string& target,
     const std::string& relabelling = "[{regex: replica, action: labeldrop}]")
 {
@@ -56,7 +57,7 @@ Texts together(std::vector<Texts> all)
     return out;
 }
 
-/// Rules of one Prometheus that finds its targets by itself.
+/// Returns the files of a Prometheus with DNS discovery and an alert "Gone" with the given expression.
 Texts lookout(const std::string& alert)
 {
     return {{"prometheus.yml",
@@ -68,7 +69,8 @@ Texts lookout(const std::string& alert)
                 alert + "'}\n"}};
 }
 
-/// A pair of Prometheus servers with one configuration, and a third one that takes samples from `source`.
+/// Returns the files of a Prometheus pair that shares one configuration, and of a third server that federates from
+/// `source`.
 Texts federation(const std::string& source)
 {
     const std::string image = "image: 'prom/prometheus:v3.5.0', volumes: ";
@@ -81,7 +83,7 @@ Texts federation(const std::string& source)
                 "]}]}]\n"}};
 }
 
-/// A server of a release with arguments and configurations.
+/// Returns a Compose deployment of one server. If `configuration` is empty, a minimal valid one is used.
 Texts released(const std::string& image, const std::string& arguments, const std::string& configuration = {})
 {
     const bool isPrometheus = image.find("prometheus") != std::string::npos;
@@ -137,7 +139,7 @@ const std::vector<Verdict>& verdicts()
             {{"compose.yaml", services("{image: 'prom/alertmanager:v0.28.1', entrypoint: [/crew/start.sh]}")}},
             "cluster-not-connected", false},
 
-        // Two places are no pair, whatever their labels are called.
+        // Servers with different targets are not replicas, whatever their labels are called.
         {"two places",
             together({harbour("quay1", "quay: north, replica: a", "n:1"),
                 harbour("quay2", "quay: south, replica: b", "s:1")}),
@@ -154,12 +156,12 @@ const std::vector<Verdict>& verdicts()
             together({harbour("quay1", "replica: a", "n:1", "[]"), harbour("quay2", "replica: b", "s:1", "[]")}),
             "replica-label-in-alerts", false},
 
-        // The operator's matcher.
+        // The namespace matcher that the Prometheus Operator adds.
         {"one of several configurations", {{"all.yaml", global + "}\n"}}, "namespace-matcher", true},
         {"the whole configuration", {{"all.yaml", global + ", alertmanagerConfiguration: {name: crew}}\n"}},
             "namespace-matcher", false},
 
-        // Who notices that targets are gone.
+        // Alert expressions that do or do not detect vanished targets.
         {"unless they are up", lookout("count(buoy_known) unless count(up{job=\"buoy\"} == 1)"), "gone-target-not-down",
             false},
         {"they were there before", lookout("up{job=\"buoy\"} offset 1h unless up{job=\"buoy\"}"),
@@ -171,7 +173,7 @@ const std::vector<Verdict>& verdicts()
             "gone-target-not-down", true},
         {"a share of them is down", lookout("count(up == 0) / count(up) > 0.1"), "gone-target-not-down", true},
 
-        // What a release knows.
+        // Flags and configuration keys that depend on the release.
         {"retention, 2.53", released("prom/prometheus:v2.53.3", "--storage.tsdb.retention=15d"), "flag-refused", false},
         {"retention, 3.5", released("prom/prometheus:v3.5.0", "--storage.tsdb.retention=15d"), "flag-refused", true},
         {"retention, the newest", released("prom/prometheus", "--storage.tsdb.retention=15d"), "flag-refused", true},
@@ -261,7 +263,7 @@ private Q_SLOTS:
         QVERIFY2(isSaid == one.isSaid, (std::string(one.rule) + ":" + all).c_str());
     }
 
-    /// A line that says less: the samples of the pair go nowhere.
+    /// Equal external labels matter less if no server collects the samples of both replicas.
     void samplesOfOthersDoNotMeet()
     {
         const auto severityFrom = [](const std::string& source) {

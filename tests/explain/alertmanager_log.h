@@ -1,6 +1,6 @@
 #pragma once
 
-// Small logs of Alertmanagers, as 0.25 writes them at the level debug.
+// Test helpers that generate small Alertmanager logs, in the debug-level format of version 0.25.
 
 #include "host/world.h"
 
@@ -10,9 +10,10 @@
 
 namespace halab::test {
 
-/// Times are seconds after 10:00.
+/// Builds a log line by line. All times are in seconds after 2026-12-18 10:00 UTC.
 class AlertmanagerLog {
 public:
+    /// Appends a line with a timestamp and the given logfmt fields.
     AlertmanagerLog& line(double at, const std::string& rest)
     {
         char clock[64];
@@ -23,42 +24,47 @@ public:
         return *this;
     }
 
-    /// Starts, with this name in its cluster.
+    /// Logs the startup and, unless `peerName` is empty, the server's own join to the cluster under that name.
     AlertmanagerLog& start(double at, const std::string& own)
     {
         line(at, "caller=main.go:241 level=info msg=\"Starting Alertmanager\" version=0.25.0");
         return own.empty() ? *this : peer(at, own);
     }
+    /// Logs a membership event, "Join" or "Leave", for the peer `name`.
     AlertmanagerLog& peer(double at, const std::string& name, const std::string& what = "Join")
     {
         return line(
             at, "caller=delegate.go:236 level=debug component=cluster received=Notify" + what + " node=" + name);
     }
+    /// Logs the receipt of an alert, given as "Name[fingerprint][state]".
     AlertmanagerLog& alert(double at, const std::string& alert)
     {
         return line(
             at, R"(caller=dispatch.go:163 level=debug component=dispatcher msg="Received alert" alert=)" + alert);
     }
+    /// Logs the flush of an aggregation group with the space-separated `alerts`.
     AlertmanagerLog& flush(double at, const std::string& group, const std::string& alerts)
     {
         return line(at,
             "caller=dispatch.go:515 level=debug component=dispatcher aggrGroup=" + quoted(group) +
                 " msg=flushing alerts=\"[" + alerts + "]\"");
     }
+    /// Logs "Notify success" without a group key.
     AlertmanagerLog& sent(double at, const std::string& receiver = "team", int attempts = 1)
     {
         return line(at,
             "caller=notify.go:743 level=debug component=dispatcher receiver=" + receiver +
                 R"( integration=webhook[0] msg="Notify success" attempts=)" + std::to_string(attempts));
     }
-    /// With its group, as since 0.28.
+    /// Logs "Notify success" with the group key, as versions since 0.28 do.
     AlertmanagerLog& sentAbout(double at, const std::string& group)
     {
         return line(at,
             "level=debug component=dispatcher receiver=team integration=webhook[0] aggrGroup=" + quoted(group) +
                 " msg=\"Notify success\" attempts=1");
     }
-    /// An entry that another member wrote at `written`, of a repeat interval of an hour.
+    /// Logs the receipt of a notification log entry that a peer wrote at `writtenAt`. Its expiry implies a
+    /// repeat_interval of one hour.
     AlertmanagerLog& entry(double at, double written, const std::string& group, const std::string& receiver = "team",
         const std::string& hashes = "firing_alerts:17276406486253991185 ")
     {
@@ -88,7 +94,8 @@ private:
     std::string m_text;
 };
 
-/// What the originals log of deliveries and gossip that fail. (moc does not read these in a file with a test.)
+/// Lines that the real Alertmanager logs when notifications or gossip fail. They are in this header because moc
+/// misparses raw strings in a test's source file.
 inline constexpr char noAnswer[] =
     R"(level=warn receiver=team integration=webhook[0] aggrGroup="{}:{job=\"app\"}" msg="Notify attempt failed, will retry later" attempts=1 err="Post \"http://pager/\": context deadline exceeded")";
 inline constexpr char gaveUp[] =

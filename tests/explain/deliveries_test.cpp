@@ -1,5 +1,5 @@
-// What belongs together in the trace of notifications: an attempt with its arrival and its answer, a flush with what
-// led to it.
+// Tests how notification events are correlated: an attempt with its arrival and response, and a flush with the alert
+// that caused it.
 
 #include "explain/deliveries.h"
 #include "host/vocabulary.h"
@@ -10,7 +10,7 @@ using namespace halab::explain;
 
 namespace {
 
-/// Tells events one after the other, of one group and its receiver.
+/// Feeds `deliveries` with consecutive events, all for one group and receiver.
 class Told {
 public:
     Deliveries::Place take(
@@ -72,7 +72,7 @@ private Q_SLOTS:
         told.take("am-1", kind::alertReceived);
         told.take("am-2", kind::alertReceived);
         QCOMPARE(told.take("am-1", kind::groupCreated, {}, {}, cause).group->received->id, cause);
-        QCOMPARE(told.take("am-1", kind::groupFlush).group->received->id, cause + 1); // the last one of this node
+        QCOMPARE(told.take("am-1", kind::groupFlush).group->received->id, cause + 1); // am-1's latest alert
     }
 
     static void theLastDecisionsStayForTheNextFlush()

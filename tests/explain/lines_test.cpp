@@ -1,4 +1,5 @@
-// What one line of an Alertmanager's log says, in the forms of its versions and behind what others put before it.
+// Tests parsing single Alertmanager log lines, in the formats of different versions and with the prefixes that log
+// tools add.
 
 #include "base/text.h"
 #include "explain/file_names.h"
@@ -45,7 +46,7 @@ private Q_SLOTS:
         row("../am-2.nflog", "am-2");
         row("logs/am-2.log-20261220.gz", "am-2");
         row("am-2.log.3.zst", "am-2");
-        row("am-2/alertmanager.stderr.0", "am-2"); // of Nomad
+        row("am-2/alertmanager.stderr.0", "am-2"); // Nomad's file naming
         row("/var/log/pods/monitoring_am-0_6fd2c1d0-0b0f-4c9c-9d5f-2f3a1c0e7b11/alertmanager/0.log", "am-0");
     }
 
@@ -57,7 +58,8 @@ private Q_SLOTS:
     }
 
 private:
-    /// All that was read of a line, in a few words.
+    /// Returns a summary of the event parsed from `text`, an empty string if it has none, or "no line" if it is not a
+    /// log line.
     static std::string told(const std::string& text)
     {
         std::optional<history::SavedLine> line;

@@ -1,4 +1,4 @@
-// Events from the facts of a log, where its lines say less than usual.
+// Tests converting parsed log entries to trace events when the lines omit the group.
 
 #include "explain/evidence.h"
 #include "explain/log_events.h"

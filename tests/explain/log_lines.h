@@ -1,11 +1,11 @@
 #pragma once
 
-// Lines as Alertmanagers write them, and what they say in a few words. They stand in a file of their own because Qt's
-// compiler of classes reads into raw strings.
+// Sample Alertmanager log lines with their expected summaries, for lines_test.cpp. They are in a header because moc
+// misparses raw strings.
 
 namespace halab::test {
 
-/// Calls `row` with a name, a line, and what it says.
+/// Calls `addRow` with the name, log line and expected summary of each case.
 template <class Row> void tellLogLines(Row row)
 {
     row("arrival, 0.25",

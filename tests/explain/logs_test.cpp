@@ -1,4 +1,4 @@
-// Why a message came twice, or not at all: small logs, and the cause that is named.
+// Tests that the cause of a duplicate or missing notification is diagnosed from small Alertmanager logs.
 
 #include "base/json.h"
 #include "base/text.h"
@@ -21,7 +21,8 @@ class LogsTest : public QObject {
     inline static const std::string down = "InstanceDown[a79d30d][active]";
     inline static const std::string over = "InstanceDown[a79d30d][resolved]";
 
-    /// Two members that see each other, and are told of an alert at 60 s.
+    /// Returns the log of a member that sees `peerName` join (unless empty), receives an alert at 60 s and flushes it
+    /// at 70 s.
     static AlertmanagerLog member(const std::string& own, const std::string& other)
     {
         AlertmanagerLog log;
@@ -31,7 +32,7 @@ class LogsTest : public QObject {
         return log.alert(60, down).flush(70, appGroup, down);
     }
 
-    /// 0.33 only counts the alerts of a flush, by their names.
+    /// Returns a log in the format of 0.33, whose flush lines only give a count for each alert name.
     static AlertmanagerLog counted(const std::string& own)
     {
         const std::string flushing =
@@ -47,7 +48,7 @@ class LogsTest : public QObject {
             .sent(370);
     }
 
-    /// Flushed at once. Up to 0.27 a log does not say which of them a failure is about.
+    /// Returns a log in which two groups flush at the same time. Up to 0.27, a failure line does not name its group.
     static AlertmanagerLog twoGroups()
     {
         AlertmanagerLog log;
@@ -73,8 +74,8 @@ private Q_SLOTS:
     static void causes_data()
     {
         QTest::addColumn<HistoryLogs>("logs");
-        QTest::addColumn<std::string>("causes"); // of all stories, questions first
-        QTest::addColumn<std::string>("answer"); // a piece of the first one
+        QTest::addColumn<std::string>("causes"); // from all stories, those with a problem first
+        QTest::addColumn<std::string>("answer"); // a substring of one of the diagnoses
         const auto row = [](const char* name, const HistoryLogs& logs, const char* causes, const char* answer) {
             QTest::newRow(name) << logs << std::string(causes) << std::string(answer);
         };
@@ -374,7 +375,8 @@ private Q_SLOTS:
         QVERIFY(halab::json::parse(history::writeJson(account)).has_value());
     }
 
-    /// b's clock is a minute ahead. Its entry is seen before it was written, and a's a minute late.
+    /// The clock of b is one minute ahead. Its entry seems to arrive before it was written, and that of a one minute
+    /// late.
     static void clocksAreAligned()
     {
         const auto account = explained({{"a.log", member("A", "B").sent(74).entry(75.2, 135, appGroup).text()},
@@ -393,7 +395,9 @@ private Q_SLOTS:
 
     static void aMemberKnowsItsOwnName_data()
     {
-        QTest::addColumn<QString>("start"); // of B. A capital: it joins; a small letter: "rejoined"; a dot: a visit
+        // The startup lines of B. Upper case: that peer joins. Lower case: "peer rejoined". Dot: an incoming
+        // connection.
+        QTest::addColumn<QString>("start");
         QTest::newRow("itself first") << "B.Aa";
         QTest::newRow("a peer gets in first") << ".AaB";
         QTest::newRow("a peer knocks first, and gets in second") << ".BAa";
@@ -420,7 +424,7 @@ private Q_SLOTS:
         QCOMPARE(account.stories.at(0).positions, (std::map<std::string, int>{{"a", 0}, {"b", 1}}));
     }
 
-    /// A member that stands still gets its gossip late; that is no difference between clocks.
+    /// A suspended member receives its gossip late, although the clocks agree.
     static void gossipThatTookLong()
     {
         const auto account = explained({{"a.log", member("A", "B").entry(90, 71, appGroup).sent(90.1).text()},
@@ -440,7 +444,7 @@ private Q_SLOTS:
         QCOMPARE(account.members.size(), std::size_t{1});
     }
 
-    /// Two routes with equal matchers flush groups of one name at once.
+    /// Two routes with equal matchers flush groups with the same key at the same time.
     static void oneMemberWithTwoReceivers()
     {
         const auto account = explained(
@@ -449,7 +453,7 @@ private Q_SLOTS:
         QCOMPARE(account.stories.size(), std::size_t{2});
     }
 
-    /// 0.28 does not name the group of muted alerts, and lines of groups that are flushed at once stand in any order.
+    /// Version 0.28 does not log the group of muted alerts, and the lines of simultaneous flushes can be in any order.
     static void mutedAlertsBelongToTheirOwnGroup()
     {
         const auto muted = [](const std::string& alert) {
@@ -467,7 +471,8 @@ private Q_SLOTS:
         QCOMPARE(mutedGroups(twoGroups().line(70, muted("Other[7654321][active]"))), std::string());
     }
 
-    /// Up to 0.27 "Notify success" names no group, and the entry that does comes a moment later.
+    /// Up to 0.27, "Notify success" has no group key. The gossip entry that has it is logged later, and is missing
+    /// here.
     static void aLogThatEndsAfterItsNotification_data()
     {
         QTest::addColumn<HistoryLogs>("logs");
@@ -509,7 +514,7 @@ private Q_SLOTS:
         QVERIFY(named && named->members.contains("pager"));
     }
 
-    /// What a log holds is text, also on a terminal; that is the terminal's to see to. No line begins with it.
+    /// Text from a log must not begin a line of the report. Escaping control characters is left to the terminal output.
     static void aTextStaysInItsLine()
     {
         const auto account = explained({{"a.log",

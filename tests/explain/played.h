@@ -1,6 +1,6 @@
 #pragma once
 
-// A lab in the simulated world with its trace, and what is explained from it.
+// A test fixture that runs a lab in the simulated world, injects faults, and diagnoses the resulting trace.
 
 #include "base/text.h"
 #include "explain/report.h"
@@ -58,7 +58,7 @@ scrape_configs: [{job_name: app, static_configs: [{targets: ["app:8080"]}]}]
 
 inline constexpr char pairRules[] = "groups: [{name: apps, rules: [{alert: AppDown, expr: up == 0}]}]\n";
 
-/// What a test may change in the file of the pair's Alertmanagers.
+/// The settings that a test can vary in the configuration of the two Alertmanagers.
 struct Routing {
     std::string groupBy = "alertname", interval = "6s", repeat = "1h";
     std::string routes = {};
@@ -73,9 +73,11 @@ inline std::string pairAlertmanager(const Routing& routing = {})
         ", routes: [" + routing.routes + "]}\nreceivers: [{name: team, webhook_configs: [" + joined(webhooks) + "]}]\n";
 }
 
+/// A simulated lab session that records its trace events.
 class Played {
 public:
-    /// Two Prometheus servers watch an app. Two Alertmanagers with a turn of 3 s flush every 6 s, and notify a pager.
+    /// Starts the built-in lab: two Prometheus servers scrape an app, and two Alertmanagers (peer timeout 3 s,
+    /// group_interval 6 s) notify a pager.
     explicit Played(std::uint64_t seed = 1)
     {
         put("lab.yaml", pairLab);
@@ -84,7 +86,7 @@ public:
         put("rules.yml", pairRules);
         open(m_folder.path().toStdString(), seed);
     }
-    /// One of the course's labs.
+    /// Starts the course lab with this folder name.
     Played(const std::string& lab, std::uint64_t seed)
     {
         open(qgetenv("HALAB_SOURCE_DIR").toStdString() + "/labs/" + lab, seed);
@@ -92,11 +94,12 @@ public:
     Played(const Played&) = delete;
     Played& operator=(const Played&) = delete;
 
-    /// False where it cannot be done now.
+    /// Performs `command` as the student. Returns false if the lab rejects it.
     bool tryTo(const halab::lab::LabCommand& command)
     {
         return m_session->perform(command, halab::lab::Actor::Student).has_value();
     }
+    /// Performs `command` as the student, and aborts the test if the lab rejects it.
     Played& act(const halab::lab::LabCommand& command)
     {
         if (!tryTo(command))
@@ -113,7 +116,7 @@ public:
         return *this;
     }
 
-    /// Until an event of this kind has happened at a node.
+    /// Runs until the next event of `kind` at `node`. Aborts the test after five simulated minutes.
     Played& await(const std::string& kind, const std::string& node)
     {
         auto next = events.size();
@@ -126,7 +129,7 @@ public:
             qFatal("no %s at %s", kind.c_str(), node.c_str());
         return *this;
     }
-    /// Writes the file of one of the pair's Alertmanagers, or of both, and reloads it.
+    /// Replaces and reloads the configuration of the given Alertmanagers.
     Played& configure(const Routing& routing, const std::vector<std::string>& nodes = {"am-1", "am-2"})
     {
         for (const auto& node : nodes) {
@@ -139,7 +142,7 @@ public:
         }
         return *this;
     }
-    /// Gives the pager a flag, and restarts it.
+    /// Sets a command-line flag of the pager and restarts it.
     Played& setPager(const std::string& flag, const std::string& value)
     {
         act({.fault = "args.set", .node = "pager", .other = {}, .flags = {{flag, {value}}}});
@@ -149,10 +152,11 @@ public:
 
     explain::Account account() const { return explain::explain(explain::readTrace(events)); }
 
+    /// The trace so far, without log and gossip events.
     std::vector<Event> events;
 
 private:
-    /// Until it is ready.
+    /// Opens the lab and runs it until it is ready.
     void open(const std::string& folder, std::uint64_t seed)
     {
         auto session = halab::lab::Session::open({.labFolder = folder,
@@ -182,7 +186,7 @@ private:
     std::unique_ptr<halab::lab::Session> m_session;
 };
 
-/// With the moments of one explanation, for a failure's message.
+/// Formats one explanation with its timeline, for a test's failure message.
 inline std::string pageOf(const explain::Account& account, const explain::Story& story, std::size_t explanation)
 {
     return joined(explain::writeText(account, account.closeUp(story, explanation)), "\n");

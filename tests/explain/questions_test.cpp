@@ -1,4 +1,4 @@
-// The questions that people bring besides "why two?", and logs that are long.
+// Tests the diagnosis of problems other than duplicate notifications, and the handling of long logs.
 
 #include "base/json.h"
 #include "base/text.h"
@@ -38,6 +38,7 @@ class QuestionsTest : public QObject {
             return "no JSON";
         return QString::fromStdString(halab::joined(halab::explain::writeText(account), "\n"));
     }
+    /// Returns the time `second` seconds after 10:00, the start of the generated logs.
     static halab::Time secondOf(int second) { return halab::Time{std::chrono::seconds{1'797'588'000 + second}}; }
 
     static std::string joinFailure(const std::string& error)
@@ -60,7 +61,7 @@ private Q_SLOTS:
     static void answers_data()
     {
         QTest::addColumn<QStringList>("logs");
-        QTest::addColumn<QStringList>("parts"); // with ! before what it does not say
+        QTest::addColumn<QStringList>("parts"); // a leading ! marks a phrase that must not appear
         const auto row = [](const char* name, const std::vector<Log>& logs, const QStringList& parts) {
             QStringList texts;
             for (const auto& log : logs)
@@ -150,7 +151,8 @@ private Q_SLOTS:
                 qPrintable(part + "\n" + said));
     }
 
-    /// After a parser, Loki has the fields of each line among its labels. `node` is a peer there, not a host.
+    /// After a parser stage, Loki adds each line's fields to its labels. The label `node` then names a peer, not a
+    /// host.
     static void parsedLinesKeepTheirNames()
     {
         for (const std::string owner : {"pod", "host"}) {
@@ -257,7 +259,7 @@ private Q_SLOTS:
         QVERIFY(all(back) == all(fact));
     }
 
-    /// Each group is news, and some are notified twice. Wherever the borders fall, the same ones are asked about.
+    /// Every group is new, and some are notified twice. The same groups must be flagged wherever the log is split.
     static void partsLoseNoQuestion()
     {
         using namespace halab::explain;
@@ -301,7 +303,8 @@ private Q_SLOTS:
         }
     }
 
-    /// Two Alertmanagers over hours, in which alerts pause or end, and notifications come twice.
+    /// Generates hours of logs from two Alertmanagers, in which alerts pause or resolve and some notifications are
+    /// duplicated.
     static void theRoutineChangesNoAnswer()
     {
         for (unsigned seed = 1; seed <= 12; ++seed) {

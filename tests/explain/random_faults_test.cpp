@@ -1,5 +1,5 @@
-// A pair with random faults: every count, cause, name and number that is explained agrees with the trace.
-// HALAB_SEEDS=500 plays so many seeds, HALAB_SEED begins with another.
+// Injects random faults into an HA pair and checks every count, cause, name and duration in the diagnosis against the
+// trace. HALAB_SEEDS sets the number of seeds, and HALAB_SEED the first one.
 
 #include "explain/played.h"
 #include "explain/witness.h"
@@ -48,7 +48,7 @@ private Q_SLOTS:
             }
     }
 
-    /// "Unknown" is never false. It must not be the way to pass.
+    /// Limits how often the cause is "unknown". The trace never contradicts that cause, so it would always pass.
     void cleanupTestCase()
     {
         int all = 0;
@@ -60,7 +60,7 @@ private Q_SLOTS:
     }
 
 private:
-    /// The app fails and recovers, and meanwhile things go wrong and are repaired.
+    /// Stops and starts the app at random, and injects and repairs other faults in between.
     static void play(Played& lab, Random& random)
     {
         test::Routing routing{.repeat = random.below(4) == 0 ? "20s" : "1h"};

@@ -1,7 +1,7 @@
 #pragma once
 
-// The logs of two Alertmanagers, am-0 and am-1, as people save them: each function writes the same lines in another
-// way.
+// The logs of a small Alertmanager cluster in the formats that users save them in (Loki, Grafana, journalctl, kubectl
+// and others).
 
 #include "base/compression.h"
 #include "base/json.h"
@@ -19,7 +19,8 @@ struct PodLine {
 };
 using PodLines = std::vector<PodLine>;
 
-/// am-1 waits a second for its turn, and the receiver takes four to answer am-0.
+/// Returns the merged logs of a duplicate notification: the peer wait of am-1 is 1 s, and the receiver takes 4 s to
+/// respond to am-0.
 inline PodLines podLines()
 {
     const std::string group = R"({}:{job="app"})", down = "InstanceDown[a79d30d][active]";
@@ -35,12 +36,13 @@ inline PodLines podLines()
     add("am-0", member("A", "B").sent(74).entry(75.2, 75, group).text());
     add("am-1", member("B", "A").entry(74.1, 74, group).sent(75).text());
     std::stable_sort(out.begin(), out.end(), [](const PodLine& a, const PodLine& b) {
-        return a.text.substr(0, 30) < b.text.substr(0, 30); // their times
+        return a.text.substr(0, 30) < b.text.substr(0, 30); // compares the timestamps
     });
     return out;
 }
 
-/// Three members: each waits a second longer than the one before it, and the receiver takes `answer` seconds.
+/// Returns the merged logs of three members with a peer timeout of 1 s. `responseTime` is that of the receiver, in
+/// seconds.
 inline PodLines threePods(double answer)
 {
     const std::string group = R"({}:{job="app"})", down = "InstanceDown[a79d30d][active]";
@@ -53,7 +55,7 @@ inline PodLines threePods(double answer)
         for (int sender = 0; sender < 3; ++sender) {
             const double at = 70 + sender + sender / 100.0 + answer;
             if (sender > 0 && answer < 1)
-                break; // the entry of the first one came in time
+                break; // the first sender's entry arrived in time
             if (sender == pod)
                 log.sent(at);
             else
@@ -68,7 +70,7 @@ inline PodLines threePods(double answer)
     return out;
 }
 
-/// Each line as `write` says.
+/// Applies `format` to each line and concatenates the results.
 template <class Write> std::string written(const PodLines& lines, Write write)
 {
     std::string out;
@@ -113,7 +115,7 @@ inline std::string asUtf16(const std::string& text)
     return out;
 }
 
-/// Calls `row` with a name, a file, and the names that its members get.
+/// Calls `addRow` with each format's name, the file content, and the expected member names.
 template <class Row> void saveLogs(Row row)
 {
     const auto lines = podLines();

@@ -1,4 +1,4 @@
-// Logs as people save them: whatever the form, two Alertmanagers come out, and the cause.
+// Tests that the cluster members and the cause of a duplicate are found in every format of saved logs.
 
 #include "base/text.h"
 #include "explain/files.h"
@@ -46,7 +46,7 @@ private Q_SLOTS:
         QTest::newRow("nothing wrong, one log behind the other") << 0.1 << false << std::size_t{1};
     }
 
-    /// `kubectl logs -f -l`, and `cat` of three files.
+    /// Such logs come from `kubectl logs -f -l` (interleaved) and from `cat` of three files (consecutive).
     static void threeWithoutNames()
     {
         QFETCH(double, answer);
@@ -64,7 +64,7 @@ private Q_SLOTS:
             QVERIFY2(explanation.cause == "short-turn", page.c_str());
     }
 
-    /// Saved twice, in two forms, it is still one notification of each.
+    /// The same log in two formats must still yield one notification per member.
     static void theSameLogTwice()
     {
         const auto lines = halab::test::podLines();
@@ -76,7 +76,7 @@ private Q_SLOTS:
         QVERIFY2(account.stories.front().messages.size() == 2, pageOf(account).c_str());
     }
 
-    /// Files of one name in two folders are of two members, unless one goes on where the other ends.
+    /// Files with the same name in two folders belong to two members, unless one continues where the other ends.
     static void filesOfOneName()
     {
         const auto lines = halab::test::podLines();

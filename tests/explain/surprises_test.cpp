@@ -1,4 +1,4 @@
-// What somebody hears who asks about the last notification: the cause of the surprise, with advice that fits it.
+// Tests the diagnosis of the last notification in a simulated lab: it must name the cause and give matching advice.
 
 #include "explain/played.h"
 #include "host/vocabulary.h"
@@ -18,7 +18,7 @@ class SurprisesTest : public QObject {
 
     static void outage(Played& lab) { lab.act("stop", "app").pass(15s).act("start", "app").pass(15s); }
 
-    /// The app is back just after am-2 has flushed, and am-1 flushes while am-2 waits.
+    /// Starts the app just after am-2 has flushed, so that am-1 flushes during the peer wait of am-2.
     static void endAfterFlush(Played& lab) { lab.await(kind::groupFlush, "am-2").act("start", "app").pass(30s); }
 
     static void setTurn(Played& lab, const std::string& turn)
@@ -34,7 +34,7 @@ private Q_SLOTS:
     {
         QTest::addColumn<Scenario>("play");
         QTest::addColumn<std::string>("cause");
-        QTest::addColumn<std::string>("said"); // in the answer, its reason or the advice
+        QTest::addColumn<std::string>("said"); // must appear in the summary, reason or advice
         QTest::addColumn<std::string>("unsaid");
         const auto row = [](const char* name, const char* cause, const char* said, const char* unsaid, Scenario play) {
             QTest::newRow(name) << play << std::string(cause) << std::string(said) << std::string(unsaid);
@@ -116,7 +116,6 @@ private Q_SLOTS:
             });
     }
 
-    /// A notification that was refused has not come.
     static void aPagerThatAnswersWithAnError()
     {
         Played lab;
@@ -150,7 +149,7 @@ private Q_SLOTS:
         QVERIFY2(words.find(unsaid) == std::string::npos, page.c_str());
     }
 
-    /// The exercise hides one of nine causes by its seed, and leaves the commands of its setup out of the trace.
+    /// The exercise selects one of nine hidden causes by its seed, and omits its setup commands from the trace.
     static void theHiddenCauses()
     {
         std::set<std::string> named;

@@ -1,5 +1,5 @@
-// The same story from the events of nodes that run here: two Alertmanagers with a turn of a second, and a pager that
-// takes four to answer.
+// Tests diagnosing duplicates from the trace of simulated nodes: two Alertmanagers with a peer timeout of 1 s, and a
+// pager that takes 4 s to respond.
 
 #include "explain/report.h"
 #include "explain/trace.h"
@@ -20,7 +20,7 @@ private Q_SLOTS:
     static void aTurnThatWasTooShort_data()
     {
         QTest::addColumn<std::string>("timeout");
-        QTest::addColumn<std::string>("cause"); // empty: it came once
+        QTest::addColumn<std::string>("cause"); // empty if no duplicate is expected
         QTest::newRow("1 s") << std::string("1s") << std::string("short-turn");
         QTest::newRow("15 s") << std::string("15s") << std::string();
     }
@@ -43,7 +43,7 @@ private Q_SLOTS:
         }
     }
 
-    /// Who asks while the pager still thinks hears when the messages came, and of no answer.
+    /// Before the pager has responded, the report gives the arrival times and says that the response is pending.
     static void anAnswerThatIsStillToCome()
     {
         const auto account = played("1s", 3500ms);
@@ -59,7 +59,8 @@ private Q_SLOTS:
         QVERIFY2(page.find("has not answered yet") != std::string::npos, page.c_str());
     }
 
-    /// The exercise about it: one had flushed before the alert ended, and notifies after the other's "resolved".
+    /// In the exercise "ghost", one member flushes before the alert resolves, and notifies after its peer has sent
+    /// "resolved".
     static void aGhost()
     {
         std::vector<Event> events;
@@ -85,7 +86,7 @@ private Q_SLOTS:
     }
 
 private:
-    /// The lab's step, and what is told of it after this time.
+    /// Posts an alert to both Alertmanagers, runs the lab for `duration`, and returns the diagnosis of its trace.
     static halab::explain::Account played(const std::string& timeout, Duration span)
     {
         const QTemporaryDir folder;

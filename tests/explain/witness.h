@@ -1,7 +1,7 @@
 #pragma once
 
-// Compares an explanation with the trace of the pair in played.h. It reads the events itself, and shares no reasoning
-// with engine/explain: it only takes from there which two notifications an explanation is about.
+// Checks an explanation against the trace of the lab in traced_lab.h. As an independent oracle, it shares no logic with
+// engine/explain, and only takes from it which two notifications are being explained.
 
 #include "explain/story.h"
 #include "host/vocabulary.h"
@@ -21,7 +21,7 @@ namespace halab::test {
 
 class Witness {
 public:
-    /// `story`: a close-up of an explanation about two messages.
+    /// `story` must be narrowed to a single explanation that is about two notifications.
     Witness(const std::vector<Event>& events, const explain::Story& story)
         : m_events(events)
         , m_story(story)
@@ -32,7 +32,7 @@ public:
     {
     }
 
-    /// What the trace contradicts; empty for nothing.
+    /// Returns the first way in which the trace contradicts the explanation, or an empty string if they agree.
     std::string objection() const
     {
         if (!causeHolds())
@@ -51,19 +51,19 @@ public:
 private:
     using Test = std::function<bool(const Event&)>;
 
-    /// The way of one notification.
+    /// The trace events of one notification, from the flush to the receiver's response.
     struct Notice {
         std::string sender = {}, status = {};
         Time arrived = zeroTime;
         const Event* flush = nullptr;
-        const Event* look = nullptr; ///< its first attempt
-        const Event* answer = nullptr; ///< null: none came
+        const Event* look = nullptr; ///< follows the notification log lookup
+        const Event* answer = nullptr; ///< nullptr if the sender got no result
         Duration wait{};
 
         bool isConfirmed() const { return answer != nullptr && answer->kind == kind::notificationSent; }
     };
 
-    /// The last event of a kind at a node, or at any, from `from` to before `until`.
+    /// Returns the last matching event with an ID in [from, until), or nullptr. An empty `node` matches any node.
     const Event* last(
         const char* kind, const std::string& node, EventId from, EventId until, const Test& test = {}) const
     {
@@ -106,7 +106,7 @@ private:
         });
     }
 
-    /// Whether the last event of the first kind at a node is later than that of each other kind.
+    /// Returns whether, before `until`, the node had a `startKind` event that no event of `endKinds` followed.
     bool isSo(const std::string& node, EventId until, const char* kind, std::initializer_list<const char*> ends,
         const Test& test = {}) const
     {
@@ -115,13 +115,15 @@ private:
             return last(end, node, begin->id, until, test) != nullptr;
         });
     }
+    /// Returns whether the sender of `notification` had the sender of `other` in its cluster when it flushed.
     bool sees(const Notice& one, const Notice& other) const
     {
         const auto* joined = last(kind::memberJoined, one.sender, 0, one.flush->id, has("member", other.sender));
         return joined != nullptr && last(kind::nodeStarted, one.sender, joined->id, one.flush->id) == nullptr &&
             isSo(one.sender, one.flush->id, kind::memberJoined, {kind::memberLeft, kind::memberFailed});
     }
-    /// Whether `reader` got no entry between the confirmation of `writer` and its own look.
+    /// Returns whether the sender of `reader` made its first attempt without having received the notification log entry
+    /// for `writer`.
     bool missed(const Notice& reader, const Notice& writer) const
     {
         const auto isIts = [&](const Event& event) {
@@ -136,7 +138,7 @@ private:
         return last(kind::alertReceived, notice.sender, 0, notice.flush->id);
     }
     const Notice& resolved() const { return m_again.status == "resolved" ? m_again : m_before; }
-    /// Of two that took turns, the one whose look is explained.
+    /// Returns the notification that deduplication should have suppressed, according to the explanation.
     const Notice& second() const
     {
         return m_explanation.ruling.conclusions.at(0).member == m_again.sender ? m_again : m_before;
@@ -153,6 +155,7 @@ private:
             isSo(other, resolved().flush->id, kind::alertFiring, {kind::alertResolved});
     }
 
+    /// Returns false if the text mentions a cut or degraded link that the trace does not show.
     bool linkIsAsSaid() const
     {
         static const QRegularExpression link("link from (\\S+) to (\\S+) was (cut|degraded)");
@@ -183,7 +186,7 @@ private:
         if (cause == "reminder")
             return m_again.status == "firing" &&
                 (!m_again.isConfirmed() || m_again.answer->reason == reason::repeatInterval);
-        if (cause == "news") // the pair has one alert, so its sender must have seen it end in between
+        if (cause == "news") // there is only one alert, so the sender must have seen its state change in between
             return m_again.isConfirmed() &&
                 (m_again.answer->reason == reason::newAlerts || m_again.answer->reason == reason::allResolved) &&
                 (m_before.sender == m_again.sender || !missed(m_again, m_before));
@@ -197,7 +200,8 @@ private:
         return m_before.sender != m_again.sender && isOneGroup && linkIsAsSaid() && gossipHolds();
     }
 
-    /// The pair has one route: the key of a group is "{}:" and its labels.
+    /// Checks a cause that involves two group keys. The lab has one route, so a key is "{}:" followed by the group
+    /// labels.
     bool configurationHolds() const
     {
         const auto labels = [](const Notice& notice) { return notice.flush->fieldText("group").substr(3); };
@@ -210,6 +214,7 @@ private:
                 has("group", m_before.flush->fieldText("group"))) != nullptr;
     }
 
+    /// Checks the cause given for one "firing" and one "resolved" notification.
     bool changeHolds() const
     {
         const auto& cause = m_explanation.cause;
@@ -259,7 +264,8 @@ private:
             (!says("Keep the default") || one.answer->at < second().flush->at + std::chrono::seconds{15});
     }
 
-    /// A time in the words that is not between two things that happened to the notifications; empty for none.
+    /// Returns a duration in the text that matches no interval between the notifications' events, or an empty string if
+    /// all match.
     std::string strangeNumber() const
     {
         std::set<Time> times;
@@ -291,6 +297,7 @@ private:
     const explain::Story& m_story;
     const explain::Explanation& m_explanation;
     std::string m_words;
+    /// The two notifications that the explanation is about.
     Notice m_before, m_again;
 };
 

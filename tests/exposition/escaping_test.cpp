@@ -5,7 +5,8 @@
 using namespace halab;
 using exposition::Escaping;
 
-/// How names that not every reader knows are shown. Rows: /federate of Prometheus 3.5.3.
+/// Tests the escaping of UTF-8 metric names for legacy clients. Expected values come from /federate of Prometheus
+/// 3.5.3.
 class EscapingTest : public QObject {
     Q_OBJECT
 

@@ -1,9 +1,11 @@
 #pragma once
 
-// Pages, and what the real 2.53.3 and 3.5.3 made of them: the labels of their series, or an error.
+// Scrape bodies with the results of the real Prometheus 2.53.3 and 3.5.3: the labels of the series, or an error
+// message.
 
 namespace halab::test {
 
+/// A scrape body, and the series labels or error message expected from parsing it.
 struct PageRow {
     const char* body;
     const char* told;
@@ -18,7 +20,7 @@ inline constexpr PageRow quotedNameRows[] = {
     {"m{\"x\"=\"1\"} 1\n", R"({__name__="m", x="1"})"},
     {"{\"a\\\"b\\\\c\\nd\"} 1\n", R"({__name__="a\"b\\c\nd"})"},
     {"{\"a\",\"b\\\"c\"=\"1\"} 1\n", R"({__name__="a", b"c="1"})"},
-    {"{abc} 1\n", R"({__name__="b"})"}, // as there
+    {"{abc} 1\n", R"({__name__="b"})"}, // a quirk of the real parser
     {"# TYPE \"x y\" gauge\nz 1\n", R"({__name__="z"})"},
     {"a{b=\"c\" d=\"e\"} 1\n", R"({__name__="a", b="c", d="e"})"},
 };
@@ -65,7 +67,7 @@ inline constexpr PageRow openMetricsRows[] = {
 
 struct ExemplarRow {
     const char* body;
-    const char *early, *late; ///< 2.53 and 3.5
+    const char *early, *late; ///< results of 2.53 and 3.5
 };
 
 inline constexpr ExemplarRow exemplarRows[] = {

@@ -1,4 +1,4 @@
-// What the releases of Prometheus read differently. Each row was scraped by the real 2.53.3 and 3.5.3.
+// Tests how exposition parsing differs between Prometheus releases. Each row was scraped by the real 2.53.3 and 3.5.3.
 
 #include "base/gotext.h"
 #include "exposition/parser.h"
@@ -13,7 +13,7 @@ using exposition::Rules;
 class ExpositionReleasesTest : public QObject {
     Q_OBJECT
 
-    /// The labels of every series, or the first error.
+    /// Parses `body` and returns the labels of all series, or the first error message.
     static QString read(const std::string& body, Format format, Rules rules)
     {
         const auto parser = exposition::makeParser(body, format, rules);
@@ -45,7 +45,7 @@ private Q_SLOTS:
         QFETCH(QString, told);
         QCOMPARE(read(body.toStdString(), Format::Text, Rules::V2_53), told);
         QCOMPARE(read(body.toStdString(), Format::Text, Rules::V3), told);
-        // A series that was seen before is found again.
+        // A repeated series must parse to the same labels.
         const std::string twice = body.toStdString() + body.toStdString();
         QCOMPARE(read(twice, Format::Text, Rules::V3), told + " " + told);
         if (body.startsWith("{"))
@@ -70,7 +70,6 @@ private Q_SLOTS:
         QCOMPARE(read(body.toStdString(), Format::OpenMetrics, Rules::V3), told);
     }
 
-    /// The labels of an exemplar may be quoted since 3.0 alone.
     void exemplars()
     {
         for (const auto& [body, early, late] : test::exemplarRows) {
@@ -79,7 +78,7 @@ private Q_SLOTS:
         }
     }
 
-    /// Bounds of what is declared a histogram or a summary; 2.x keeps them as they stand on the page.
+    /// Only declared histograms and summaries are normalized. Version 2.x stores the values as they were exposed.
     void boundsAreFloats_data()
     {
         QTest::addColumn<QString>("type");

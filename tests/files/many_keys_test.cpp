@@ -1,5 +1,5 @@
-// Files with many keys: reading them costs as much more as they are longer. The cost is counted in bytes that are
-// allocated, which no busy machine changes: what is made anew for each key shows at once.
+// Tests that the cost of parsing a file grows linearly with its number of keys. Cost is measured in allocated bytes,
+// which do not depend on machine load and reveal any structure that is rebuilt for each key.
 
 #include "alertmanager/config/config.h"
 #include "base/yaml.h"
@@ -32,7 +32,7 @@ void operator delete(void* memory, std::size_t) noexcept { std::free(memory); }
 class ManyKeysTest : public QObject {
     Q_OBJECT
 
-    /// Whether a file of that kind is accepted.
+    /// Returns whether `text` is a valid file of the given kind.
     static bool isRead(const QString& kind, const std::string& text)
     {
         using namespace halab;
@@ -57,7 +57,7 @@ private Q_SLOTS:
         QTest::addColumn<QString>("kind");
         QTest::addColumn<bool>("isRight");
         QTest::addColumn<QString>("before");
-        QTest::addColumn<QString>("piece"); ///< # stands for its number
+        QTest::addColumn<QString>("piece"); ///< repeated, with # replaced by a counter
         const auto row = [](const char* name, const char* kind, const char* before, const char* piece,
                              bool isRight = true) {
             QTest::newRow(name) << QString(kind) << isRight << QString(before) << QString(piece);
@@ -104,7 +104,7 @@ private Q_SLOTS:
             isAsExpected = isRead(kind, bytes) == isRight && isAsExpected;
             return static_cast<double>(many_keys::allocatedBytes.load() - start);
         };
-        cost(10); // what is made once
+        cost(10); // warms up one-time allocations
         const double small = cost(1000), large = cost(4000);
         QVERIFY(isAsExpected);
         QVERIFY2(large < 5 * small,

@@ -1,5 +1,5 @@
-// A folder of somebody's files, whatever they hold: "#FILE name" stands before each. All of it becomes a deployment,
-// and what is said of a server is said of a file that is there.
+// Fuzzes the deployment reader. The input is a set of files, each preceded by a line "#FILE name". The location of
+// every server must be in one of these files.
 
 #include "deploy/sources/source.h"
 #include "fuzz/fuzz.h"

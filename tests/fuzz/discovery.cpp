@@ -1,4 +1,4 @@
-// Lists of targets, and what Docker and Kubernetes answer: whatever it is, it becomes targets or an error.
+// Fuzzes service discovery. Any target list, Docker response or Kubernetes response must yield targets or an error.
 
 #include "base/json.h"
 #include "fuzz/fuzz.h"
@@ -13,7 +13,7 @@ using namespace halab::prometheus;
 
 namespace {
 
-/// The same objects as each kind that a role looks at.
+/// Runs Kubernetes discovery with the items of `value` used as the objects of every resource kind.
 void readAsObjects(const json::Value& value)
 {
     kubernetes::Cluster cluster;

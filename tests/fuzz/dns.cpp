@@ -1,4 +1,4 @@
-// Answers of name servers to one question: what is taken has names and addresses.
+// Fuzzes the DNS response parser with a fixed SRV query. Every accepted record must have a target.
 
 #include "fuzz/fuzz.h"
 #include "host/dns/message.h"

@@ -1,5 +1,5 @@
-// A link, whatever it holds. Bytes that begin with { are its contents, since no fuzzer gets past the checksum. A link
-// that is read is written and read again, listed, cleaned and played for a moment.
+// Fuzzes share links. Input that begins with { is encoded as a link first, because a fuzzer cannot guess the checksum.
+// A valid link is then round-tripped, listed, redacted and briefly played.
 
 #include "fuzz/fuzz.h"
 #include "redact/redactor.h"

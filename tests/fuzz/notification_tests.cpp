@@ -1,4 +1,4 @@
-// A file of `halab test notifications`: it is refused with a reason, or its cases are played to a verdict.
+// Fuzzes the input file of `halab test notifications`. The result must have either an error or test case results.
 
 #include "fuzz/fuzz.h"
 #include "host/world.h"

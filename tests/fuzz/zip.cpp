@@ -1,4 +1,5 @@
-// Zips: any bytes give an error, or bounded files whose paths stay in their folder and which survive packing.
+// Fuzzes the ZIP reader. Any input must yield an error, or files that respect the size limit, have no path traversal
+// and survive a round trip.
 
 #include "base/zip.h"
 

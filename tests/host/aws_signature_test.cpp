@@ -1,5 +1,5 @@
-// Signatures as Amazon's own library writes them: the request is one that the real Alertmanager 0.25 sent to a server
-// of ours.
+// Tests that our AWS Signature Version 4 matches the AWS SDK's. The request was captured from the real Alertmanager
+// 0.25 by a local server.
 
 #include "base/rfc3339.h"
 #include "host/outbound/aws_signature.h"

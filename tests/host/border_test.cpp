@@ -1,4 +1,5 @@
-// What the hosts of a lab may connect and send to. Outside of this machine the rule alone is asked, nothing is dialled.
+// Tests the network and disk isolation of a lab's hosts. Addresses outside this machine are only checked against the
+// policy, and never dialled.
 
 #include "host/loopback/border.h"
 #include "host/worlds.h"
@@ -22,7 +23,7 @@ class BorderTest : public QObject {
         return QHostAddress(QString::fromStdString(address.toString()));
     }
 
-    /// The error of a dial; empty where it succeeded.
+    /// Connects to `to` and returns the error message, or an empty string on success.
     static QString dial(World& world, Host& from, SocketAddress to)
     {
         std::optional<QString> said;
@@ -54,7 +55,7 @@ private Q_SLOTS:
         row("[2001:db8::1]:443", false);
         row("[fe80::1]:443", false);
         row("[::ffff:10.0.0.1]:80", false);
-        row("[::7f00:1]:80", false); // looks like 127.0.0.1, and is none
+        row("[::7f00:1]:80", false); // resembles 127.0.0.1, but is not a loopback address
     }
     void theRule()
     {
@@ -86,7 +87,7 @@ private Q_SLOTS:
         const auto world = makeLoopbackWorld({.reach = Reach::Lab});
         auto& node = world->addHost({.name = "node"});
         const auto own = node.network().ownAddress();
-        QTcpServer onMachine, onNode; // the latter as a program on 0.0.0.0 would
+        QTcpServer onMachine, onNode; // onNode stands for a program that listens on 0.0.0.0
         QVERIFY(onMachine.listen(QHostAddress::LocalHost, 0));
         QVERIFY(onNode.listen(qt(own), 0));
         const auto port = onMachine.serverPort();
@@ -146,7 +147,8 @@ private Q_SLOTS:
         QVERIFY((*socket)->send((*other)->address(), "yes"));
         QVERIFY(world->runUntil([&] { return came == 1; }, patience));
         QVERIFY(!outside.hasPendingDatagrams());
-        // Who joins is answered, and may be connected to at the same port, as gossip does.
+        // Once an external peer has sent a datagram, nodes may reply and open TCP connections to its port, as gossip
+        // requires.
         outside.writeDatagram("join", qt((*socket)->address().ip), (*socket)->address().port);
         QVERIFY(world->runUntil([&] { return came == 2; }, patience));
         QVERIFY((*socket)->send(there, "welcome"));

@@ -1,3 +1,5 @@
+// Tests running branches of a simulation from a shared prefix (the trunk), in forked processes and on threads.
+
 #include "host/branches.h"
 #include "host/world.h"
 #include "support/registry.h"
@@ -17,7 +19,7 @@ namespace branches_test {
 
 using BranchResults = std::map<std::size_t, std::string>;
 
-/// A world whose host draws a number each second. Branch n leaves after n / 2 minutes, and draws n more.
+/// A simulation that draws a random number each second. Branch n forks after n / 2 minutes and draws n more numbers.
 class DrawingTrunk final : public Trunk {
 public:
     explicit DrawingTrunk(std::function<void(std::size_t)> atBranch)
@@ -33,7 +35,8 @@ public:
     {
         m_atBranch(branch);
         m_world->runUntil([] { return false; }, std::chrono::seconds{branch});
-        return branch == 1 ? "" : m_drawn + std::string(branch * 20'000, '\0'); // none, and more than a pipe holds
+        // Covers an empty result, and results larger than a pipe's buffer.
+        return branch == 1 ? "" : m_drawn + std::string(branch * 20'000, '\0');
     }
 
 private:
@@ -51,6 +54,7 @@ private:
     Timer m_timer;
 };
 
+/// Twelve branches of a RandomNumberTrunk, and their collected results.
 struct DrawnBranches {
     std::function<void(std::size_t)> atBranch = [](std::size_t) {};
     std::atomic<std::size_t> begun = 0;
@@ -75,7 +79,7 @@ struct DrawnBranches {
     }
 };
 
-/// What `work` says in a process with one thread: that of a test has more.
+/// Runs `work` in a forked process and returns its result. Unlike the test process, the child has only one thread.
 std::string saidOnOnlyThread(const std::function<std::string()>& work)
 {
     std::array<int, 2> ends{};
@@ -96,6 +100,7 @@ std::string saidOnOnlyThread(const std::function<std::string()>& work)
     return said;
 }
 
+/// Runs all branches. Returns "same" or "other", compared with `expected`, followed by the number of trunks started.
 std::string verdictOnBranches(DrawnBranches& drawn, const BranchResults& expected)
 {
     branchOut(drawn.branches);
@@ -139,7 +144,7 @@ private Q_SLOTS:
             if (branch == 3)
                 std::raise(SIGKILL);
             if (branch == 5)
-                std::raise(SIGINT); // which is for the parent
+                std::raise(SIGINT); // ignored: only the parent handles it
             if (branch == 7)
                 ::_exit(0);
         };

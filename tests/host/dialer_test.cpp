@@ -1,4 +1,5 @@
-// Which of a name's addresses a connection is made to, and when: as Go's net.Dialer, in the simulated world's time.
+// Tests that the addresses of a name are dialled in the same order and at the same times as by Go's net.Dialer. Uses
+// simulated time.
 
 #include "host/dialer.h"
 #include "host/worlds.h"
@@ -12,8 +13,8 @@ using namespace std::chrono_literals;
 
 namespace halab::test {
 
-/// A host whose one name has the addresses of a list, each with its manners: "1.1.1.1 refuses 10", "::1 answers 5"
-/// after so many milliseconds, "1.1.1.1 hangs" until the time is over.
+/// A fake host that resolves any name to a list of addresses with scripted behaviour. "1.1.1.1 refuses 10" and "::1
+/// answers 5" do so after that many milliseconds, and "1.1.1.1 hangs" times out.
 class PlaceWithManners final : public Host, public Network {
 public:
     PlaceWithManners(Host& real, const QStringList& list)
@@ -66,7 +67,7 @@ public:
         });
     }
 
-    QString dialled; ///< "1.1.1.1 at 0, ::1 at 300"
+    QString dialled; ///< attempts with their times in ms: "1.1.1.1 at 0, ::1 at 300"
 
 private:
     struct Open final : Stream {
@@ -95,6 +96,7 @@ private:
 
     Host& m_real;
     std::vector<SocketAddress> m_addresses;
+    /// For each address, "answers", "refuses" or "hangs", and the delay.
     std::vector<std::pair<QString, Duration>> m_manners;
 };
 
@@ -144,7 +146,7 @@ private Q_SLOTS:
         });
         QVERIFY(world->runUntil([&] { return !got.isEmpty(); }, patience));
         QCOMPARE(got, outcome);
-        letPass(*world, 10s); // nothing goes on behind its back
+        letPass(*world, 10s); // no further attempt may follow
         QCOMPARE(host.dialled, dialled);
     }
 
@@ -154,7 +156,7 @@ private Q_SLOTS:
         PlaceWithManners host(world->addHost({.name = "a"}), {"::1 hangs", "1.1.1.1 answers 500"});
         bool called = false;
         auto call = dialPlace(host, {"name", 80}, 9s, [&](const auto&) { called = true; });
-        letPass(*world, 400ms); // both are under way
+        letPass(*world, 400ms); // both attempts are in progress
         QCOMPARE(host.dialled, QString("::1 at 0, 1.1.1.1 at 300"));
         call.reset();
         letPass(*world, 10s);

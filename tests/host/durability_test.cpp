@@ -1,6 +1,6 @@
-// That a file which replaces another is on the disk before its name is: otherwise a loss of power leaves an empty one.
+// Tests that a replacement file is synced before it is renamed. Otherwise a power failure could leave an empty file.
 //
-// The calls are seen by standing before the C library's: the disk is linked into this program.
+// The Disk implementation is linked into this program, so the test observes it by interposing fsync() and rename().
 
 #include "host/worlds.h"
 #include "support/registry.h"
@@ -13,15 +13,17 @@
 
 namespace halab::test::durability {
 
-/// What was asked of the system, in order; only while somebody listens.
+/// Receives the intercepted calls in order. Nothing is recorded while it is nullptr.
 std::vector<std::string>* calls = nullptr;
 
+/// Records an intercepted call with the file name of `path`.
 void note(const std::string& call, const std::string& path)
 {
     if (calls)
         calls->push_back(call + " " + std::filesystem::path(path).filename().string());
 }
 
+/// Records an intercepted call with the name of the file that `fd` refers to.
 void noteOpen(const std::string& call, int fd)
 {
     std::array<char, 4096> path{};
@@ -37,7 +39,7 @@ extern "C" int fsync(int fd)
     return static_cast<int>(::syscall(SYS_fsync, fd));
 }
 
-// The library calls its parameters by names that are reserved.
+// The C library declares these parameters with reserved names.
 // NOLINTNEXTLINE(readability-inconsistent-declaration-parameter-name)
 extern "C" int rename(const char* from, const char* to) noexcept
 {

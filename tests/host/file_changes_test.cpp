@@ -1,4 +1,4 @@
-// Disk::apply() on the real file system: after any failure, the folder is as it was.
+// Tests Disk::apply() on the real file system. Any failure must leave the folder unchanged.
 
 #include "host/world.h"
 #include "support/registry.h"
@@ -28,6 +28,7 @@ class FileChangesTest : public QObject {
             {path("y"), {m_large}}, {path("z"), {"new"}}}};
     }
 
+    /// Returns the sorted entries of the folder tree as "name=first three bytes".
     QString listing() const
     {
         QStringList entries;

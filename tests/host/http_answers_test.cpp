@@ -1,4 +1,4 @@
-// What the client makes of servers of a few lines: which answers it takes, and in which words it refuses the others.
+// Tests which raw responses the HTTP client accepts, and the error messages with which it rejects the others.
 
 #include "host/http/client.h"
 #include "host/worlds.h"
@@ -14,7 +14,7 @@ using namespace std::chrono_literals;
 class HttpAnswersTest : public QObject {
     Q_OBJECT
 
-    /// As a scrape judges.
+    /// Returns the error that a scrape would report, with common prefixes shortened, or an empty string on success.
     static std::string outcomeOf(const Result<http::Response>& answer)
     {
         static const std::string url = "Get \"http://server:9090/\": ",
@@ -29,7 +29,8 @@ class HttpAnswersTest : public QObject {
         return text.starts_with(broken) ? text.replace(0, broken.size(), "broken: ") : text;
     }
 
-    /// The answer to a GET, which comes in pieces of this size and is followed by the connection's end.
+    /// Sends a GET to a server that writes `bytes` in chunks of `chunkSize` and then closes the connection. Returns the
+    /// scrapeErrorOf() the response.
     static std::string ask(const std::string& bytes, std::size_t piece)
     {
         const auto world = makeSimulatedWorld();
@@ -68,11 +69,11 @@ private Q_SLOTS:
         const auto& answer = rawAnswers()[static_cast<std::size_t>(row)];
         QCOMPARE(
             QString::fromStdString(ask(answer.bytes, answer.bytes.size() + 1)), QString::fromStdString(answer.outcome));
-        if (answer.bytes.size() < 1000) // no boundary matters
+        if (answer.bytes.size() < 1000) // chunk boundaries must not matter
             QCOMPARE(QString::fromStdString(ask(answer.bytes, 1)), QString::fromStdString(answer.outcome));
     }
 
-    /// A server that keeps the connection open after a redirect without a length is not waited for.
+    /// The redirect has no Content-Length, and the server leaves the connection open.
     void aRedirectNeedsNoEnd()
     {
         const auto world = makeSimulatedWorld();
@@ -99,8 +100,8 @@ private Q_SLOTS:
         QCOMPARE(body, std::string("hi"));
     }
 
-    /// A kept connection may end just as it is used again. What changes nothing is then asked once more, a POST is not:
-    /// it may have arrived.
+    /// A keep-alive connection may close just as it is reused. A GET is then retried, but a POST is not, because the
+    /// server may have processed it.
     void aKeptConnectionThatEnds_data()
     {
         QTest::addColumn<QString>("method");
@@ -143,7 +144,6 @@ private Q_SLOTS:
         QCOMPARE(QString::fromStdString(said + "," + seen), outcome);
     }
 
-    /// A status is an answer, however long the rest of it takes.
     void aBodyThatNeverEnds()
     {
         const auto world = makeSimulatedWorld();

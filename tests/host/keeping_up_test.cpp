@@ -1,5 +1,5 @@
-// What a slow, sleeping or set machine does to time: a lab runs slower and nobody in it is late; a program of its own
-// follows the date.
+// Tests the effect of machine stalls, suspension and clock changes. A lab slows down so that none of its timers is
+// late, while a standalone server follows the system date.
 
 #include "host/worlds.h"
 #include "support/real_time.h"
@@ -13,32 +13,33 @@ using namespace halab;
 using namespace halab::test;
 using namespace std::chrono_literals;
 
-/// The machine's clocks, with what a test adds to them.
+/// Provides machine clocks that a test can shift forward or back.
 struct TestMachine {
     struct Ahead {
         Duration steady{}, wall{};
     };
     std::shared_ptr<Ahead> ahead = std::make_shared<Ahead>();
 
+    /// Returns the real clocks plus the offsets.
     MachineClocks clocks() const
     {
         const MachineClocks real;
         return {.steady = [real, ahead = ahead] { return real.steady() + ahead->steady; },
             .wall = [real, ahead = ahead] { return real.wall() + ahead->wall; }};
     }
-    /// They move only by what the test adds.
+    /// Returns clocks that move only through stallFor() and suspendFor().
     MachineClocks standingClocks() const
     {
         return {.steady = [ahead = ahead] { return ahead->steady; },
             .wall = [date = machineDate(), ahead = ahead] { return date + ahead->wall; }};
     }
-    /// The program does not run for so long: busy neighbours, a debugger, SIGSTOP.
+    /// Simulates that the process does not run, as under heavy load, a debugger or SIGSTOP. Both clocks advance.
     void isElsewhere(Duration time) const
     {
         ahead->steady += time;
         ahead->wall += time;
     }
-    /// Suspended: the steady clock leaves that out.
+    /// Simulates a system suspend, which advances only the wall clock.
     void sleeps(Duration time) const { ahead->wall += time; }
 };
 
@@ -53,7 +54,7 @@ private Q_SLOTS:
         QTest::newRow("x50") << 50.0;
     }
 
-    /// One host sends each second, another expects to hear of it within 800 ms; the machine is away between the two.
+    /// One host sends a datagram each second, which another expects within 800 ms. The machine stalls after each send.
     void whatIsOnItsWayArrivesBeforeTimeGoesOn()
     {
         QFETCH(double, speed);
@@ -73,14 +74,14 @@ private Q_SLOTS:
         std::function<void()> send = [&] {
             expect();
             (*mouth)->send({hearer.network().ownAddress(), 7}, "I am here");
-            machine.isElsewhere(300ms); // at x50 these are 15 s
+            machine.isElsewhere(300ms); // 15 s of lab time at x50
             next = sender.clock().after(1s, send);
         };
         send();
         QVERIFY(lab->runUntil([&] { return heard + missed >= 20; }, 10min));
         QVERIFY2(missed == 0, qPrintable(QStringLiteral("%1 of 20 came too late").arg(missed)));
         const auto pace = lab->pace();
-        // What is lost is made up for while the lab waits; at x50 there is not enough of that.
+        // The lab catches up while it is idle, but at x50 it has too little idle time.
         QVERIFY2(speed < 50 || pace.reached < speed,
             qPrintable(QStringLiteral("reached x%1 of x%2").arg(pace.reached).arg(speed)));
     }
@@ -94,7 +95,7 @@ private Q_SLOTS:
         const auto begin = clock.elapsed();
         const auto one = clock.after(10s, [&] { first = clock.elapsed() - begin; });
         const auto two = clock.after(12s, [&] { second = clock.elapsed() - begin; });
-        machine.isElsewhere(1s); // both are long due
+        machine.isElsewhere(1s); // makes both timers overdue
         QVERIFY(lab->runUntil([&] { return second > 0s; }, 10min));
         QVERIFY2(first >= 10s && first < 12s, qPrintable(QString::number(seconds(first))));
         QVERIFY2(second >= 12s && second < 14s, qPrintable(QString::number(seconds(second))));
@@ -107,7 +108,7 @@ private Q_SLOTS:
         QTest::newRow("x5") << 5.0;
     }
 
-    /// The machine is away in the middle of a callback, while two other timers become due.
+    /// The machine stalls inside a callback, while two other timers become due.
     void aStallMakesNoTimerLate()
     {
         QFETCH(double, speed);
@@ -126,7 +127,7 @@ private Q_SLOTS:
         QVERIFY(lab->pace().late == 0s);
     }
 
-    /// At the speed of the wall a lab shares its time with programs outside, and may not fall behind them.
+    /// At speed 1, a lab shares its time with external programs, so it must not fall behind them.
     void atTheSpeedOfTheWallNothingIsLostAndWhatWasLateIsKnown()
     {
         const TestMachine machine;
@@ -172,7 +173,7 @@ private Q_SLOTS:
         machine.sleeps(std::chrono::minutes{minutes});
         const auto passed = clock.now() - date - std::chrono::minutes{minutes};
         QVERIFY2(passed == 0s, qPrintable(QString::number(seconds(passed))));
-        QVERIFY(clock.elapsed() == steady); // timers go on where they stood
+        QVERIFY(clock.elapsed() == steady); // timers are not affected
     }
 };
 

@@ -1,4 +1,5 @@
-// Who is meant by “localhost”: in a container itself, on a shared machine whoever has that port there.
+// Tests what "localhost" refers to: in a container the caller itself, and on a shared machine the node that has that
+// port.
 
 #include "host/kernel/aliases.h"
 #include "support/registry.h"

@@ -1,5 +1,5 @@
-// Names of the machine: asked for each time, beside the host's thread, so many at once, and by a resolver that the test
-// is.
+// Tests name resolution on the real machine, using a fake resolver. Lookups are not cached, run on worker threads, and
+// have a concurrency limit.
 
 #include "host/http/listen_address.h"
 #include "host/loopback/machine_timeline.h"
@@ -18,7 +18,7 @@ using namespace halab::test;
 
 namespace halab::test {
 
-/// What names lead to; "slow" waits until it may go on.
+/// A thread-safe table of names and addresses. A lookup of "slow" blocks until releaseSlowLookups() is called.
 class NamesOfTheTest {
 public:
     Result<std::vector<IpAddress>> operator()(const std::string& name)
@@ -65,11 +65,12 @@ class NamesTest : public QObject {
     struct Machine {
         loopback::MachineTimeline timeline{MachineClocks{}};
         Trace trace{[this] { return timeline.wall(); }};
-        /// Threads may outlive all else.
+        /// Shared, because lookup threads may outlive the fixture.
         std::shared_ptr<NamesOfTheTest> resolver = std::make_shared<NamesOfTheTest>();
         loopback::NameService names{
             timeline.reactor(), trace, [resolver = resolver](const auto& name) { return (*resolver)(name); }};
 
+        /// Resolves `name`, and later appends its first address or the error message to `answers`.
         Call ask(const std::string& name, QStringList& answers)
         {
             return names.resolve({name, 80}, [&answers](const Result<std::vector<SocketAddress>>& found) {
@@ -87,7 +88,7 @@ private Q_SLOTS:
             machine.resolver->set("target", place);
             const auto before = answers.size();
             const auto call = machine.ask("target", answers);
-            QCOMPARE(answers.size(), before); // never before the call returns
+            QCOMPARE(answers.size(), before); // the callback is never synchronous
             QVERIFY(QTest::qWaitFor([&] { return answers.size() > before; }, 60'000));
         }
         const auto call = machine.ask("other", answers);
@@ -108,8 +109,8 @@ private Q_SLOTS:
         calls.push_back(machine.ask("never asked", answers));
         calls.push_back(machine.ask("quick", answers));
         QVERIFY(QTest::qWaitFor([&] { return machine.resolver->asked() == most; }, 60'000));
-        calls[0].reset(); // its answer is nobody's
-        calls[static_cast<std::size_t>(most)].reset(); // and this one need not be asked
+        calls[0].reset(); // running: its result is discarded
+        calls[static_cast<std::size_t>(most)].reset(); // queued: it never starts
         machine.resolver->release();
         QVERIFY(QTest::qWaitFor([&] { return answers.size() == most; }, 60'000));
         QCOMPARE(answers.count("10.0.0.2:80"), 1);
@@ -129,7 +130,7 @@ private Q_SLOTS:
             QVERIFY(QTest::qWaitFor([&] { return resolver->asked() == 1; }, 60'000));
         }
         resolver->release();
-        // The thread lets go of the resolver after it has answered, and that answer goes nowhere.
+        // The thread releases the resolver after producing its result, which must be discarded.
         QVERIFY(QTest::qWaitFor([&] { return resolver.use_count() == 1; }, 60'000));
         QCoreApplication::processEvents();
         QVERIFY(answers.isEmpty());

@@ -1,4 +1,4 @@
-// Requests with what a configuration says of them: secrets from files, headers, proxies.
+// Tests that outbound requests follow the HTTP client configuration: secrets from files, headers and proxies.
 
 #include "host/http/server.h"
 #include "host/outbound/client.h"
@@ -11,7 +11,7 @@ using namespace halab;
 
 namespace {
 
-/// A client with files, and a server that notes what it is asked.
+/// A simulated client with the given configuration, and a server that records its requests.
 struct OutboundLab {
     explicit OutboundLab(outbound::ClientConfig config, const outbound::ProgramHabits& habits = {})
         : world(makeSimulatedWorld())
@@ -26,7 +26,7 @@ struct OutboundLab {
         }).value();
     }
 
-    /// The error's text; empty where there was an answer.
+    /// Sends a GET and returns the error message, or an empty string if a response arrived.
     std::string ask(const std::string& url, http::Headers headers = {})
     {
         http::ClientRequest request;
@@ -52,7 +52,7 @@ class OutboundTest : public QObject {
     Q_OBJECT
 
 private Q_SLOTS:
-    /// A secret that is renewed counts with the next request, without a reload.
+    /// A rotated secret takes effect with the next request, without a reload.
     void filesAreReadForEachRequest()
     {
         outbound::ClientConfig config;
@@ -137,7 +137,7 @@ private Q_SLOTS:
         };
         row("http://a.example/", "", false);
         row("http://127.0.0.1/", "", false);
-        row("http://127.0.0.1/", "x", true); // with a list this machine is never asked for by the proxy
+        row("http://127.0.0.1/", "x", true); // with any no_proxy list, loopback bypasses the proxy
         row("http://a.example/", "b.example, EXAMPLE", true);
         row("http://example/", ".example", false);
         row("http://a.example/", "*.example", true);

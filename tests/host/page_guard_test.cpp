@@ -1,4 +1,4 @@
-// Which requests a lab's servers refuse because a web page of another site is behind them.
+// Tests that a lab's servers reject cross-site and DNS-rebinding requests from web pages.
 
 #include "host/http/server.h"
 #include "host/worlds.h"
@@ -14,7 +14,7 @@ using namespace halab::test;
 class PageGuardTest : public QObject {
     Q_OBJECT
 
-    /// A lab's server, asked from beside it with the given fields.
+    /// An HTTP server in a lab, with clients inside and outside the lab.
     struct Lab {
         explicit Lab(bool openToPages)
             : world(makeLoopbackWorld({.openToPages = openToPages}))
@@ -31,7 +31,7 @@ class PageGuardTest : public QObject {
                 server = std::move(*made);
         }
 
-        /// The whole answer to a program of this machine.
+        /// Sends a request from outside the lab and returns the raw response. `headers` has one header per line.
         QByteArray ask(const QString& method, const QString& fields) { return ask(machine->host(), method, fields); }
 
         QByteArray ask(Host& client, const QString& method, const QString& fields)
@@ -60,7 +60,7 @@ class PageGuardTest : public QObject {
         }
 
         std::unique_ptr<World> world;
-        Host& neighbour; ///< of the server, in the lab
+        Host& neighbour; ///< another host in the server's lab
         std::unique_ptr<MachineHost> machine = makeMachineHost();
         std::unique_ptr<http::Server> server;
         int handled = 0;

@@ -1,4 +1,4 @@
-// Hosts in network namespaces of their own, and programs of this machine on them. The programs here are a shell's.
+// Tests running real programs on hosts that each have their own network namespace. The programs are shell scripts.
 
 #include "host/worlds.h"
 #include "support/real_time.h"
@@ -23,7 +23,7 @@ class ProgramWorldTest : public QObject {
 
         bool until(const std::function<bool()>& done) { return world->runUntil(done, patience); }
 
-        /// On a; what it says comes into `said`.
+        /// Starts a shell script on host "a", and collects what it prints in `output`.
         Result<std::unique_ptr<Program>> run(const std::string& script)
         {
             const auto shells = world->programs()->find({"sh"});
@@ -82,7 +82,7 @@ private Q_SLOTS:
         QVERIFY2(program, program ? "" : program.error().message.c_str());
         QVERIFY(lab.until([&] { return !lab.said.empty(); }));
         lab.world->pause("a");
-        // The same loop on the other host shows that the paused one has had its chances.
+        // The same loop on the other host proves that the paused program would have had time to print.
         int beats = 0;
         const auto other = lab.world->programs()->run("b",
             {.path = lab.world->programs()->find({"sh"}).front().path,
@@ -91,7 +91,7 @@ private Q_SLOTS:
                 .logged = [&](std::string_view /*line*/) { ++beats; },
                 .ended = [] {}});
         QVERIFY2(other, other ? "" : other.error().message.c_str());
-        QVERIFY(lab.until([&] { return beats >= 2; })); // what was on its way has come
+        QVERIFY(lab.until([&] { return beats >= 2; })); // in-flight output has arrived
         const auto said = lab.said;
         QVERIFY(lab.until([&, before = beats] { return beats >= before + 15; }));
         QCOMPARE(lab.said, said);
@@ -99,7 +99,7 @@ private Q_SLOTS:
         QVERIFY(lab.until([&] { return lab.said.size() > said.size(); }));
     }
 
-    /// Real TCP: what was sent during a cut arrives after it.
+    /// This is real TCP, so data sent during a partition arrives after it heals.
     void cutsHoldStreams()
     {
         Lab lab;
@@ -122,7 +122,7 @@ private Q_SLOTS:
         QVERIFY(lab.until([&] { return heard == "hello"; }));
     }
 
-    /// The same addresses as in a lab without namespaces lead inside.
+    /// The addresses are the same as in a lab without namespaces.
     void theMachineReachesItsPorts()
     {
         Lab lab;

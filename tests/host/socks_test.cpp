@@ -1,4 +1,4 @@
-// Requests through a SOCKS5 proxy. What a proxy says no to is told in the words of Go's client.
+// Tests requests through a SOCKS5 proxy. Proxy failures must have the same error messages as in Go's client.
 
 #include "host/http/client.h"
 #include "host/http/parser.h"
@@ -11,7 +11,7 @@ using namespace halab;
 
 namespace {
 
-/// Gives its answers in turn, one to each message; the last one is followed by a page.
+/// A fake proxy that sends the next scripted reply to each message, and an HTTP response once they are used up.
 struct SocksProxy {
     SocksProxy(Host& host, std::vector<std::string> wanted)
         : answers(std::move(wanted))
@@ -90,7 +90,7 @@ private Q_SLOTS:
         const auto place = other.network().ownAddress().toString() + ":1080";
         QCOMPARE(QString::fromStdString(*got ? (*got)->body : got->error().message),
             outcome.contains("%1") ? outcome.arg(QString::fromStdString(place)) : outcome);
-        if (outcome == "hi") // the name goes to the proxy, and the request is as without one
+        if (outcome == "hi") // the proxy gets the unresolved name, then an ordinary request
             QVERIFY(socks.heard[socks.heard.size() - 2].ends_with(std::string("\x03\x0b"
                                                                               "far.example\0\x51",
                 15)));

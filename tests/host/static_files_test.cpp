@@ -1,4 +1,5 @@
-// The files of a folder for browsers: each as what it is, compressed where that lies beside it, and nothing else.
+// Tests the static file server: content types, precompressed variants, caching, and that hidden files and files outside
+// its folder are not served.
 
 #include "host/http/client.h"
 #include "host/web/static_files.h"
@@ -21,7 +22,7 @@ class StaticFilesTest : public QObject {
     static constexpr std::chrono::seconds idleTimeout{50};
 
     QTemporaryDir m_folder;
-    Duration m_ahead{}; ///< what the test has added to the machine's steady clock
+    Duration m_ahead{}; ///< added to the machine's steady clock
     std::unique_ptr<MachineHost> m_machine;
     std::unique_ptr<web::StaticFiles> m_files;
     std::unique_ptr<http::Server> m_server;
@@ -47,6 +48,7 @@ class StaticFilesTest : public QObject {
         return request;
     }
 
+    /// Sends `request` and waits for the response. Its status is 0 if the request fails.
     http::Response ask(http::ClientRequest request) const
     {
         http::Client client(m_machine->host());
@@ -189,7 +191,7 @@ private Q_SLOTS:
         QCOMPARE(third.body, std::string("newer"));
     }
 
-    /// A class opens the page in the same moment. More than may be under way: the rest has to wait, and gets it all.
+    /// A whole class opens the page at once. Responses beyond the in-flight byte limit must wait, and then complete.
     void everybodyGetsTheWholePage()
     {
         constexpr int bytes = 8 * 1024 * 1024, count = 20;
@@ -204,13 +206,13 @@ private Q_SLOTS:
                 ++ended;
                 whole += answer && answer->status == 200 && answer->body.size() == std::size_t{bytes};
             }));
-        calls[3].reset(); // who closes the tab does not hold up the others
+        calls[3].reset(); // a closed tab must not block the other clients
         calls[7].reset();
         QVERIFY(QTest::qWaitFor([&] { return ended == count - 2; }, 60'000));
         QCOMPARE(whole, count - 2);
     }
 
-    /// A long answer over a slow line: the server does not take its reader for idle, and goes on with the next request.
+    /// A large response over a slow link outlasts the idle timeout. The connection must still serve the next request.
     void aSlowReaderIsNotIdle()
     {
         constexpr std::size_t bytes = 40 * 1024 * 1024;
@@ -221,7 +223,7 @@ private Q_SLOTS:
         const auto take = [&](std::string_view piece) {
             read += piece.size();
             last = piece;
-            m_ahead += std::chrono::milliseconds{200}; // 64 kB at most come at once
+            m_ahead += std::chrono::milliseconds{200}; // a chunk has at most 64 kB
         };
         const auto call =
             m_machine->host().network().dial(m_server->address(), patience, [&](Result<std::unique_ptr<Stream>> made) {

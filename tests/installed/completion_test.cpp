@@ -3,14 +3,14 @@
 
 using namespace halab::test;
 
-/// What the shells offer after TAB, asked in the shells themselves. The program knows the offers, the same for all
-/// three.
+/// Tests tab completion in the real bash, fish and zsh. All three get their candidates from the halab program.
 class InstalledCompletionTest : public QObject {
     Q_OBJECT
 
     Installation m_installed;
 
-    /// For each shell a script that prints what it offers for $LINE, a line each. $SHARE is the installed share folder.
+    /// Returns a script for `shell` that prints the completions of $LINE, one per line. $SHARE is the installed share
+    /// folder.
     static QString script(const QString& shell)
     {
         if (shell == "bash")
@@ -21,7 +21,7 @@ class InstalledCompletionTest : public QObject {
         if (shell == "fish")
             return R"(source "$SHARE/fish/vendor_completions.d/halab.fish"
                 complete -C "$LINE" | string replace -r '\t.*' '')";
-        // zsh completes only at a prompt. Here is one, in a terminal of its own; ^X shows what TAB made of the line.
+        // zsh completes only at a prompt, so this starts one in a pseudo-terminal. ^X prints the completed line.
         return R"(zmodload zsh/zpty
             zpty shell 'TERM=dumb PS1= zsh -f -i'
             zpty -w shell 'fpath=($SHARE/zsh/site-functions $fpath); autoload -Uz compinit; compinit -u -D
@@ -49,7 +49,7 @@ private Q_SLOTS:
         row("bash", "halab run lose-o", {"lose-one-prometheus"});
         row("bash", "halab run --ru", {"--runtime"});
         row("bash", "halab run --runtime s", {"simulated"});
-        row("bash", "halab run --runtime=s", {"simulated"}); // bash replaces only what follows the sign
+        row("bash", "halab run --runtime=s", {"simulated"}); // bash replaces only what follows the =
         row("bash", "halab run silence-sync --timing ", {"classroom", "workshop"});
         row("bash", "halab grade silence-sync lose-o", {"lose-one-prometheus"});
         row("bash", "halab prometheus --web.enable-a", {"--web.enable-admin-api"});
@@ -59,8 +59,7 @@ private Q_SLOTS:
         row("bash", "halab test notifications --con", {"--config.file"});
         row("bash", "halab run ./no-such-lab", {});
         row("fish", "halab run --runtime=s", {"--runtime=simulated"});
-        row("fish", "halab prometheus --config.file /etc/os-r",
-            {"/etc/os-release"}); // files where the program offers nothing
+        row("fish", "halab prometheus --config.file /etc/os-r", {"/etc/os-release"}); // falls back to file names
         row("zsh", "halab run lose-o", {"lose-one-prometheus"});
         row("zsh", "halab prometheus --config.file /etc/os-r", {"/etc/os-release"});
     }

@@ -1,7 +1,7 @@
 #pragma once
 
-// HA Lab as somebody has it who never saw its sources: installed into an empty root, and run there by an ordinary user
-// with an empty home, from another folder, while the sources and the build are out of reach.
+// A fixture that tests HA Lab as an end user has it: installed into an empty prefix, and run by an unprivileged user
+// from an empty home folder, with the source and build folders hidden.
 
 #include "oracle/processes.h"
 
@@ -11,7 +11,7 @@
 
 namespace halab::test {
 
-/// All that a program printed, for a failure's message.
+/// Returns a program's stdout followed by its stderr.
 inline QString said(const Ran& ran) { return QString::fromUtf8(ran.out + ran.err); }
 
 class Installation {
@@ -20,7 +20,7 @@ public:
     {
         for (const auto& folder : {root(), home()})
             QDir().mkpath(folder);
-        // QTemporaryDir's is for its owner alone, and the program runs as somebody else.
+        // A QTemporaryDir is private to its owner, but the program runs as another user.
         const auto everybody =
             QFile::ReadOwner | QFile::WriteOwner | QFile::ExeOwner | QFile::ReadOther | QFile::ExeOther;
         QFile::setPermissions(m_folder.path(), everybody);
@@ -31,7 +31,7 @@ public:
             qWarning("no mount namespace here: the sources stay in reach of what is tested");
     }
 
-    /// Whether cmake could install it; its words if not.
+    /// Returns the exit code and output of `cmake --install`.
     const Ran& made() const { return m_made; }
 
     static QString sources() { return qEnvironmentVariable("HALAB_SOURCE_DIR"); }
@@ -45,14 +45,15 @@ public:
         return file.open(QIODevice::ReadOnly) ? QString::fromUtf8(file.readAll()) : QString();
     }
 
-    /// Runs a program as that user, to its end.
+    /// Runs a program as the unprivileged user and waits for it to exit.
     Ran play(const QString& program, const QStringList& arguments, int milliseconds = 60'000) const
     {
         const auto [first, rest] = command(program, arguments);
         return run(first, rest, milliseconds);
     }
 
-    /// The command line that does so, for a program that stays. The process keeps its number.
+    /// Returns the launcher and arguments that runAsUser() uses, for starting a long-running program. The program
+    /// inherits the launcher's process ID.
     std::pair<QString, QStringList> command(const QString& program, const QStringList& arguments) const
     {
         if (m_hides)
@@ -61,6 +62,7 @@ public:
     }
 
 private:
+    /// Returns the arguments for `env` that run the program in a clean environment, as nobody if we are root.
     QStringList asUser(const QString& program, const QStringList& arguments) const
     {
         QStringList words{"-i", "-C", home(), "HOME=" + home(), "PATH=" + root() + "/bin:/usr/bin:/bin", "LANG=C.UTF-8",
@@ -72,7 +74,8 @@ private:
                   << "--clear-groups";
         return words << program << arguments;
     }
-    /// In a view of the machine where empty folders lie over the build and the sources.
+    /// Returns the arguments for `unshare` that run the program with empty folders mounted over the build and the
+    /// sources.
     QStringList unshared(const QString& program, const QStringList& arguments) const
     {
         QStringList words{"--mount"};

@@ -7,13 +7,13 @@
 
 using namespace halab::test;
 
-/// The installed programs work for anybody, from anywhere, without the sources.
+/// Tests that the installed programs work for any user, from any folder, and without the sources.
 class InstalledProgramsTest : public QObject {
     Q_OBJECT
 
     Installation m_installed;
 
-    /// Whether the process listens on any TCP port, as a running lab does.
+    /// Returns whether the process listens on any TCP port, as a running lab does.
     static bool listens(qint64 pid)
     {
         const auto process = QStringLiteral("/proc/%1/").arg(pid);
@@ -85,7 +85,7 @@ private Q_SLOTS:
         QCOMPARE(listed.code, 0);
         const auto lines = listed.out.trimmed().split('\n');
         QVERIFY2(lines.size() >= 2, qPrintable(said(listed)));
-        QVERIFY2(lines[0].startsWith("silence-sync ") && lines[1].startsWith("lose-one-prometheus "), // as taught
+        QVERIFY2(lines[0].startsWith("silence-sync ") && lines[1].startsWith("lose-one-prometheus "), // course order
             qPrintable(said(listed)));
         for (const auto& line : lines) {
             const auto lab = QString::fromUtf8(line.split(' ').first());
@@ -128,7 +128,8 @@ private Q_SLOTS:
         QVERIFY2(eventually([&] { return !window.isRunning() || listens(window.pid()); }, 30'000), window.why());
         QVERIFY2(window.isRunning(), window.why());
         const auto running = QFile::symLinkTarget(QStringLiteral("/proc/%1/exe").arg(window.pid()));
-        QVERIFY2(running.endsWith(m_installed.root() + "/bin/halab-window"), qPrintable(running)); // longer in a chroot
+        // In a chroot, the path has an additional prefix.
+        QVERIFY2(running.endsWith(m_installed.root() + "/bin/halab-window"), qPrintable(running));
     }
 };
 

@@ -1,4 +1,4 @@
-// Whether disruption budgets allow the eviction of the first of three pods.
+// Tests whether disruption budgets allow the eviction of the first of three pods.
 
 #include "kubernetes/budget.h"
 #include "support/registry.h"

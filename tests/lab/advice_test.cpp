@@ -1,5 +1,5 @@
-// Values that have broken lessons before are told to the author, each by its own rule, and kept quiet where they are
-// meant.
+// Tests the advice for lab authors. Each rule warns about settings that are known to break lessons, unless the lab
+// marks them as intended.
 
 #include "lab/loading/advice.h"
 #include "lab/loading/loader.h"
@@ -11,7 +11,7 @@ namespace lt = halab::test::lab;
 
 namespace {
 
-/// Two Alertmanagers, a Prometheus and a webhook, with values that nobody has anything against.
+/// A lab with two Alertmanagers, a Prometheus and a webhook, which triggers no advice.
 constexpr auto labText = R"yaml(halab: 1
 id: house
 title: House
@@ -64,9 +64,11 @@ constexpr auto rulesText = R"yaml(groups: [{name: g, rules: [{alert: Down, expr:
 class AdviceTest : public QObject {
     Q_OBJECT
 
+    /// Text replacements as (old, new) pairs.
     using Changes = std::vector<std::pair<std::string, std::string>>;
 
-    /// The rules that speak, with their lines; pieces of the files are replaced before.
+    /// Applies the replacements to the lab's files and returns "rule:line " for each piece of advice, or an error
+    /// message.
     static std::string adviceAfter(const Changes& changes)
     {
         const auto world = halab::makeSimulatedWorld();
@@ -137,7 +139,7 @@ private Q_SLOTS:
         QCOMPARE(QString::fromStdString(adviceAfter(changes)), said);
     }
 
-    /// What the program brings is an example to everybody who writes a lab.
+    /// The bundled labs serve as examples for lab authors.
     void ourOwnLabsHaveNone()
     {
         const auto machine = halab::makeMachineHost();

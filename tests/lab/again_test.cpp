@@ -1,4 +1,4 @@
-// A step begins again with everything as it was then, and the lab can solve it from any state.
+// Tests that retrying a step restores the state at its start, and that the lab can solve a step from any state.
 
 #include "host/vocabulary.h"
 #include "lab/recording/regrade.h"
@@ -27,7 +27,8 @@ class AgainTest : public QObject {
         return out;
     }
 
-    /// "stop app-1; wait 8; silence alertmanager-1 InstanceDown; write NODE FILE PATH VALUE; answer ID VALUE"
+    /// Performs semicolon-separated commands as the student, for example:
+    ///   stop app-1; wait 8; silence alertmanager-1 InstanceDown; write NODE FILE PATH VALUE; answer ID VALUE
     static void act(const lt::Run& run, const std::string& commands)
     {
         std::istringstream all(commands);
@@ -112,8 +113,7 @@ private Q_SLOTS:
         QCOMPARE(run->world().trace().digest(), before);
         QCOMPARE(run->runner().score(), score);
 
-        // Solve does not need it: it works at once after the same commands, and from the beginning where nothing was
-        // done.
+        // Solving needs no manual retry: it must also work directly after the same commands.
         act(run, commands.toStdString());
         const auto unsolved = run.solve();
         QVERIFY2(unsolved.empty() && run.step() != at, (unsolved + lt::describe(*run).toStdString()).c_str());
@@ -124,7 +124,7 @@ private Q_SLOTS:
     void aMistakeOfAnEarlierStepIsNoDeadEnd_data()
     {
         QTest::addColumn<QString>("lab");
-        QTest::addColumn<QString>("commands"); ///< in the first step, which then passes
+        QTest::addColumn<QString>("commands"); ///< run during the first step, which still passes
         QTest::addColumn<bool>("isAsItWas");
         QTest::addColumn<bool>("hasEdits");
         const auto row = [](const char* name, const char* lab, const char* commands, bool isAsItWas, bool hasEdits) {
@@ -203,7 +203,7 @@ private Q_SLOTS:
         QVERIFY(run.pass([&] { return run->runner().isFinished(); }, 1min));
         QCOMPARE(run->runner().score(), score + 40);
 
-        // The recording holds the last try of each step, and is judged as the run was.
+        // The recording holds the last attempt at each step, and regrading it gives the same result as the run.
         const auto bytes = run->recording({});
         QVERIFY(bytes);
         const auto recording = halab::lab::readRecording(*bytes);
@@ -224,13 +224,13 @@ private Q_SLOTS:
         QVERIFY(run.solve().empty());
         QCOMPARE(run.repeats(), 0);
         QCOMPARE(run.step(), 1);
-        // A wrong word is not in the way either.
+        // A wrong answer does not require a retry either.
         run->answer("what", "it sang");
         QVERIFY(run.solve().empty());
         QCOMPARE(run.repeats(), 0);
     }
 
-    /// Its next actions would meet those of the next step.
+    /// Otherwise the remaining actions of the previous solution would interleave with those of the next.
     void itWaitsWhileTheStepBeforeEnds()
     {
         const lt::LabFolder folder(
@@ -246,7 +246,7 @@ private Q_SLOTS:
         QVERIFY(run.pass([&] { return run->runner().isFinished(); }, 1min));
     }
 
-    /// The student stands at the beginning again, has lost nothing, and is told why.
+    /// The student gets an error message, is back at the start of the step, and has lost no points.
     void aSolutionThatFailsIsTold()
     {
         const lt::LabFolder folder(

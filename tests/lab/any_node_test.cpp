@@ -1,5 +1,5 @@
-// "any" stands for each node that a predicate can be asked of, and one is enough; and every state that a lab may ask
-// for can be.
+// Tests the node name "any" in predicates, which holds if at least one applicable node matches, and the node state
+// "settling".
 
 #include "host/vocabulary.h"
 #include "support.h"
@@ -13,7 +13,8 @@ using halab::lab::NodeKind;
 using halab::lab::NodeState;
 using halab::lab::Truth;
 
-/// A Prometheus, two Alertmanagers and a receiver, all of which run; tests change what they say.
+/// Fake evidence of a running Prometheus, two Alertmanagers and a receiver. Tests set their states, API responses and
+/// events.
 class FourNodes final : public halab::lab::Evidence {
 public:
     FourNodes()
@@ -55,6 +56,7 @@ public:
 
     halab::lab::Exercise m_exercise;
     std::map<std::string, NodeState> m_states;
+    /// Keyed by the node name followed by the URL path.
     std::map<std::string, halab::lab::Sample> m_samples;
     halab::lab::EventLog m_log;
     halab::EventId m_id = 0;
@@ -63,6 +65,7 @@ public:
 class AnyNodeTest : public QObject {
     Q_OBJECT
 
+    /// Evaluates the predicate and returns its truth value as an int, for use in data rows.
     static int truth(const std::string& asked, FourNodes& nodes)
     {
         return static_cast<int>(halab::test::lab::ask(asked)->judge({}, nodes).truth);
@@ -90,7 +93,7 @@ private Q_SLOTS:
     void anAlertmanagerSettles_data()
     {
         QTest::addColumn<QString>("name");
-        QTest::addColumn<QString>("status"); // of am-2, by itself
+        QTest::addColumn<QString>("status"); // the cluster status that am-2 reports
         QTest::addColumn<int>("truth");
         QTest::newRow("it does") << "am-2"
                                  << "settling" << yes;

@@ -1,13 +1,14 @@
 #pragma once
 
-// Whoever does the wrong things in a step of any exercise can begin it again, and the lab can solve it from there. A
-// seed chooses the commands; HALAB_SEEDS=5 plays so many of them, HALAB_SEED begins with another.
+// Shared test code: after random wrong commands, every step of an exercise can be retried or solved by the lab.
+// HALAB_SEEDS sets the number of seeds, and HALAB_SEED the first one.
 
 #include "lab/runner/runner.h"
 #include "student.h"
 
 namespace halab::test::lab::any_way {
 
+/// Adds a data row for each selected lab and each seed.
 inline void labs(const std::function<bool(const std::string& id)>& isPlayed)
 {
     QTest::addColumn<QString>("lab");
@@ -23,7 +24,7 @@ inline void labs(const std::function<bool(const std::string& id)>& isPlayed)
     }
 }
 
-/// “Try this step again” and the right commands give all points of the step.
+/// Verifies that “Try this step again”, followed by the right commands, earns all points of the step.
 inline void tryAgain(Run& run, const std::string& story)
 {
     const int step = run.step();
@@ -34,8 +35,8 @@ inline void tryAgain(Run& run, const std::string& story)
     QVERIFY2(view.earned == view.points, (story + "\n" + describe(*run).toStdString()).c_str());
 }
 
-/// Plays an exercise to its end, with something wrong in each step. Where the right commands pass the step all the
-/// same, what was wrong stays for the later ones.
+/// Plays an exercise to its end with a random mistake in each step. If the step passes without a retry, the mistake
+/// carries over into later steps.
 inline void play(Run& run, int seed)
 {
     Mischief mischief{std::uint64_t(seed)};
@@ -43,7 +44,7 @@ inline void play(Run& run, int seed)
     while (run.step() >= 0 && !QTest::currentTestFailed()) {
         const int step = run.step();
         story += "\n" + run.spec().id + ": ";
-        story += mischief.act(run); // the step may be over then
+        story += mischief.act(run); // this may complete the step
         const auto way = mischief.below(3);
         if (run.step() != step || (way == 0 && run.doItRight()))
             continue;
@@ -59,7 +60,7 @@ inline void play(Run& run, int seed)
         (story + describe(*run).toStdString()).c_str());
 }
 
-/// The current row of labs().
+/// Plays the lab and seed of the current data row from addLabRows().
 inline void playRow(const std::string& runtime)
 {
     QFETCH(QString, lab);

@@ -1,4 +1,5 @@
-// A few exercises come to their end on real sockets, whatever is done wrong on the way. HALAB_LABS=all plays all.
+// Tests that selected exercises can be finished on real sockets despite random mistakes. HALAB_LABS=all tests every
+// exercise.
 
 #include "any_way.h"
 #include "support/real_time.h"

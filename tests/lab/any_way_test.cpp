@@ -1,4 +1,4 @@
-// Every exercise comes to its end in the simulated world, whatever is done wrong on the way.
+// Tests that every exercise can be finished in the simulated world despite random mistakes.
 
 #include "any_way.h"
 #include "support/registry.h"

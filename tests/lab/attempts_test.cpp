@@ -1,5 +1,5 @@
-// A step whose clock runs from its beginning waits for the student: nothing fails and nothing is explained before the
-// first command, and what has failed begins anew with the next one. Also what is said looks at how things are.
+// Tests attempts at a step. Without an anchor event, no check fails or gives feedback before the student's first
+// command, and the next command restarts a failed check. Also covers conditional narration and answer IDs.
 
 #include "lab/words/event_words.h"
 #include "support.h"
@@ -31,7 +31,7 @@ class AttemptsTest : public QObject {
     }
     halab::lab::CheckView check() const { return m_session->runner().view().steps.front().checks.front(); }
 
-    /// The small lab, whose first step has no event to begin with.
+    /// Returns the small test lab without the anchor event that starts the checks of its first step.
     static std::string withoutAnchor()
     {
         return lt::with(lt::smallLab(), "    anchor: {kind: node.stopped, node_kind: receiver}\n", "");
@@ -71,7 +71,7 @@ private Q_SLOTS:
         QCOMPARE(m_session->runner().score(), 60);
     }
 
-    /// What the first attempt has earned stays.
+    /// Points from the first attempt are retained.
     void aSecondPlayIsANewAttempt_data()
     {
         QTest::addColumn<QString>("again");
@@ -108,7 +108,7 @@ private Q_SLOTS:
         QCOMPARE(m_session->runner().score(), verdict == Verdict::Pass ? 60 : 20);
     }
 
-    /// Its check runs ahead of the guide, and its points come with the step.
+    /// A check can pass before the guide reaches its step, but its points count only from then on.
     void aStepThatNobodyHasReachedHasNoPoints()
     {
         open(lt::with(lt::with(lt::smallLab(), "points: 40", "points: 20"), "finish: {text: The end.}",
@@ -116,7 +116,7 @@ private Q_SLOTS:
             "    anchor: {kind: node.stopped, at: spare}\n    solve: [{stop: {node: spare}}]\n"
             "    checks: [{id: spare, points: 20, node: {name: spare, state: stopped}, eventually: {within: 10s}}]\n"
             "finish: {text: The end.}"));
-        for (const char* node : {"hook", "spare"}) { // the question between the two steps stays open
+        for (const char* node : {"hook", "spare"}) { // the question in between stays unanswered
             QVERIFY(lt::act(*m_session, "stop", node));
             pass(1s);
         }
@@ -129,7 +129,7 @@ private Q_SLOTS:
         QCOMPARE(m_session->runner().score(), 100);
     }
 
-    /// Somebody starts the spare one too early, and stops it again, as the first step wants it.
+    /// The student starts the node "spare" too early, and stops it again to pass the first step.
     void whatWentWrongBeforeAStepDoesNotCount_data()
     {
         QTest::addColumn<QString>("check");

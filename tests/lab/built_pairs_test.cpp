@@ -1,5 +1,5 @@
-// "Build a highly available pair" takes every sound answer: pairs that are written in different ways pass the linter
-// and the trial with all points, and the linter speaks of what is wrong with the others.
+// Tests the exercise "Build a highly available pair". Every correct solution passes the linter and the trial with full
+// points, however it is written, and the linter reports the mistakes in the others.
 
 #include "check/lab_linter.h"
 #include "support.h"
@@ -19,7 +19,7 @@ namespace {
 const char* const configuration = "/etc/prometheus/prometheus.yml";
 const char* const rules = "/etc/prometheus/rules.yml";
 
-/// In the values of the class.
+/// Returns a file of the exercise, with its intervals shortened to the classroom timing.
 std::string fileOfLab(const std::string& name)
 {
     QFile file(QString::fromStdString(lt::sourceFolder() + "/labs/build-a-pair/" + name));
@@ -31,10 +31,10 @@ std::string fileOfLab(const std::string& name)
         .toStdString();
 }
 
-/// What somebody writes for the pair.
+/// The configuration that a student writes for the pair.
 struct Answer {
-    std::map<std::string, std::string> peers; ///< by Alertmanager; several have commas between them
-    std::string a, b, rules; ///< of both servers
+    std::map<std::string, std::string> peers; ///< comma-separated --cluster.peer values, by Alertmanager
+    std::string a, b, rules; ///< prometheus.yml of each server, and their shared rule file
 };
 
 Answer ours()
@@ -45,7 +45,8 @@ Answer ours()
         .rules = fileOfLab("built-rules.yml")};
 }
 
-/// Everybody has the list of all, and the servers have no label that could differ.
+/// Returns a solution in which each Alertmanager lists both as peers, and the Prometheus servers have no external
+/// labels.
 Answer withoutLabels()
 {
     auto out = ours();
@@ -60,8 +61,8 @@ Answer withoutLabels()
     return out;
 }
 
-/// The label is made equal on the way, each Alertmanager has an entry of its own, and the watchers are written
-/// otherwise.
+/// Returns a solution that overwrites the replica label instead of dropping it, has a separate entry for each
+/// Alertmanager, and words the meta-monitoring job and rule differently.
 Answer inOtherWords()
 {
     auto out = ours();
@@ -76,7 +77,7 @@ Answer inOtherWords()
     return out;
 }
 
-/// One file for both servers, with the name of the machine that each runs on.
+/// Returns a solution in which both servers take their replica label from ${HOSTNAME}.
 Answer withNamesOfMachines()
 {
     auto out = ours();
@@ -92,7 +93,7 @@ class BuiltPairsTest : public QObject {
 
     std::unique_ptr<Session> m_session;
 
-    /// At the step that asks for the pair.
+    /// Opens the exercise and advances to the step in which the student builds the pair.
     void open()
     {
         m_session.reset();
@@ -111,7 +112,7 @@ class BuiltPairsTest : public QObject {
         const auto* now = m_session->runner().step();
         return now ? now->id : none;
     }
-    /// Has the lab do the steps before this one.
+    /// Solves all steps before the step `id`. Returns false on timeout.
     bool comesTo(const std::string& id)
     {
         int solved = -1;
@@ -194,7 +195,7 @@ private Q_SLOTS:
         QCOMPARE(m_session->runner().score(), 90);
     }
 
-    /// Each round is told its own count, and not what later rounds have added.
+    /// The feedback of a round gives its own count, without the notifications of later rounds.
     void oneRuleForEverything()
     {
         open();
@@ -208,7 +209,7 @@ private Q_SLOTS:
             round.text.c_str());
     }
 
-    /// What is wrong is told at its place, and no longer when it is mended.
+    /// A finding has the location of the mistake, and disappears when that is fixed.
     void theLinterReadsAlong()
     {
         open();
@@ -225,13 +226,13 @@ private Q_SLOTS:
         const auto rest = findings();
         const auto other = std::ranges::find(rest, "replica-label-in-alerts", &halab::lab::LintFinding::rule);
         QVERIFY(other != rest.end());
-        QCOMPARE(other->node, std::string("prometheus-2")); // which still sends it
+        QCOMPARE(other->node, std::string("prometheus-2")); // it still sends the label
         write("prometheus-2", configuration, ours().b);
         QVERIFY(!finds("replica-label-in-alerts"));
         QVERIFY(finds("cluster-not-connected"));
     }
 
-    /// Right, and in nobody's use.
+    /// The files and flags are correct, but no server has been reloaded or restarted.
     void writtenIsNotEnough()
     {
         open();
@@ -249,7 +250,7 @@ private Q_SLOTS:
         QVERIFY2(judge->text().find("not all are in use") != std::string::npos, judge->text().c_str());
     }
 
-    /// The linter was content, and then somebody took a server's second address away.
+    /// After the lint step has passed, the second Alertmanager is removed from both Prometheus configurations.
     void aTrialThatFails()
     {
         open();

@@ -1,7 +1,8 @@
-// A right solution on real sockets passes, however often the machine is busy with something else. The lab's thread
-// cannot tell a stall from a jump of the machine's clocks, so this test makes them jump, at any place where they are
-// read. HALAB_RUNS=100 asks for more than one run of each kind (run the test's program itself then: ctest's time limit
-// is for one).
+// Tests that a correct solution passes on real sockets however often the machine stalls. To the lab's thread a stall
+// looks like a clock jump, so the test makes the clocks jump at random reads.
+//
+// HALAB_RUNS=100 repeats each case. Run the test program directly then, because ctest's time limit allows for only one
+// run.
 
 #include "host/random.h"
 #include "lab/live/lab_session.h"
@@ -14,7 +15,7 @@
 using namespace std::chrono_literals;
 namespace lt = halab::test::lab;
 
-/// The machine's clocks, as a thread sees them that is often not allowed to run.
+/// Provides machine clocks that jump forward at random, as they appear to a thread that is often descheduled.
 class StallingMachine {
 public:
     StallingMachine(std::uint64_t seed, int stallMax)

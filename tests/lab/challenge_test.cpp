@@ -1,5 +1,5 @@
-// The rules of a challenge: what counts as a move, what loses it, and what its lab file may say. The challenges of the
-// course have their solutions and near misses in near_misses/.
+// Tests the rules of a challenge: what counts as a move, what loses it, and how its lab file is validated. Solutions
+// and near misses for the course's challenges are in near_misses/.
 
 #include "lab/recording/regrade.h"
 #include "lab/runner/moves.h"
@@ -12,7 +12,8 @@ namespace lt = halab::test::lab;
 
 namespace challenge_test_detail {
 
-/// The goal is that "goal" is stopped when the button's test has run for a second.
+/// Returns a challenge with the given move rules. It is won if the node "goal" stays stopped for one second after the
+/// student presses the test button.
 std::string labWith(const std::string& moves)
 {
     return R"(halab: 2
@@ -54,7 +55,7 @@ halab::http::Request notification()
     return request;
 }
 
-/// "stop goal; partition goal other; play", a second apart.
+/// Performs commands such as "stop goal; partition goal other; play", one second apart.
 void act(const lt::Run& run, const QString& commands)
 {
     for (const auto& command : commands.split(QStringLiteral("; "))) {
@@ -115,7 +116,7 @@ private Q_SLOTS:
         QTest::addColumn<QString>("rules");
         QTest::addColumn<QString>("commands");
         QTest::addColumn<int>("moves");
-        QTest::addColumn<QString>("lost"); // empty: it passes
+        QTest::addColumn<QString>("lost"); // why the challenge is lost; empty if it is won
         const auto row = [](const char* name, const char* rules, const char* commands, int moves, const char* lost) {
             QTest::newRow(name) << QString(rules) << QString(commands) << moves << QString(lost);
         };
@@ -181,7 +182,7 @@ private Q_SLOTS:
         QCOMPARE(run->runner().verdict(), Verdict::Pass);
     }
 
-    /// The failure of a first look says nothing about the move that follows it.
+    /// A test that failed before the move does not show that the move is wrong.
     void onlyATestedMoveSendsBack()
     {
         namespace detail = challenge_test_detail;
@@ -247,7 +248,7 @@ private Q_SLOTS:
                 QTest::newRow(lab.id.c_str()) << QString::fromStdString(lab.folder);
     }
 
-    /// So the number that students see is one that can be reached.
+    /// This proves that the minimum shown to students is achievable.
     void theSolutionHasTheFewestMoves()
     {
         QFETCH(QString, lab);

@@ -1,4 +1,5 @@
-// A lab without steps is a cluster to play with: it gets ready, never ends, and nodes come and go while it runs.
+// Tests labs without steps, which are free-play clusters: they become ready, never finish, and allow adding and
+// removing nodes.
 
 #include "cluster/design/growth.h"
 #include "cluster/design/lab_text.h"
@@ -17,7 +18,8 @@ using namespace std::chrono_literals;
 
 namespace {
 
-/// Two pairs with the workshop's files, a receiver and a target, without waiting for long.
+/// Returns the files of a cluster with a Prometheus pair, an Alertmanager pair, a receiver and a target. It uses the
+/// workshop's configuration with shorter intervals.
 std::map<std::string, std::string> smallCluster()
 {
     std::vector<NodeSpec> nodes{workshopNode(NodeKind::Receiver, {})};
@@ -35,6 +37,7 @@ std::map<std::string, std::string> smallCluster()
     return files;
 }
 
+/// A temporary folder that contains the given files.
 struct Folder {
     explicit Folder(const std::map<std::string, std::string>& files)
     {
@@ -73,6 +76,7 @@ class ClustersTest : public QObject {
     Q_OBJECT
 
 private Q_SLOTS:
+    /// Adds a data row for each runtime. Shared by the tests below.
     void runtimes_data()
     {
         QTest::addColumn<QString>("runtime");
@@ -116,11 +120,11 @@ private Q_SLOTS:
         QVERIFY(until([&] { return nodeOf(*session, *server).targetsUp == 7; })); // three of each program, and app
         QVERIFY(until([&] { return nodeOf(*session, "prometheus-1").targetsUp == 7; }));
 
-        // All three are told by all three, and one message leaves.
+        // All three Prometheus servers alert all three Alertmanagers, and only one notification is sent.
         QVERIFY(test::lab::act(*session, "stop", "app"));
         QVERIFY(until([&] { return nodeOf(*session, "webhook").notificationsFiring > 0; }));
         QVERIFY(until([&] { return nodeOf(*session, "alertmanager-3").alertsFiring > 0; }));
-        world.runUntil([] { return false; }, 40s); // the turn of the last member has come
+        world.runUntil([] { return false; }, 40s); // longer than the last member's peer wait
         QCOMPARE(nodeOf(*session, "webhook").notificationsFiring, 1);
 
         const auto before = session->asLabFiles();
@@ -206,7 +210,7 @@ private Q_SLOTS:
             loaded ? "" : loaded.error().toString().c_str());
     }
 
-    /// What the user's files call others is found in the lab, https and mail included.
+    /// Host names and addresses in the user's files resolve to lab nodes, also for HTTPS and SMTP.
     void othersAreFoundByTheirNames_data() { runtimes_data(); }
     void othersAreFoundByTheirNames()
     {

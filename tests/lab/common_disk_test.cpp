@@ -1,4 +1,4 @@
-// Two servers of a lab on one disk, as two programs on one machine.
+// Tests two Prometheus nodes that share one disk, like two processes on one machine.
 
 #include "exercise/snapshot.h"
 #include "support.h"
@@ -16,7 +16,8 @@ class CommonDiskTest : public QObject {
     std::unique_ptr<lt::LabFolder> m_folder;
     std::unique_ptr<Session> m_session;
 
-    /// `flags` of prom-2; both write to /data unless it says otherwise.
+    /// Opens the lab with `flags` for prom-2, which is not started. Both servers write to /data unless `flags`
+    /// overrides that.
     void open(const std::string& flags, const std::string& runtime = "simulated")
     {
         m_session.reset();
@@ -90,7 +91,7 @@ private Q_SLOTS:
         QCOMPARE(stateOf("prom-1"), NodeState::Running);
     }
 
-    /// Each writes what the other reads at its next start; neither of them falls over.
+    /// On startup, each server reads data that the other one wrote.
     void bothWriteAndStartAgain()
     {
         open("storage.tsdb.use-lockfile: false");

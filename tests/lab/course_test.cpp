@@ -1,4 +1,4 @@
-// The course: where each exercise has its place, and what its file is told when it has a mistake.
+// Tests loading course.yaml: the order of chapters, exercises and tracks, and the errors for an invalid file.
 
 #include "base/text.h"
 #include "lab/loading/course.h"
@@ -9,7 +9,7 @@ namespace lt = halab::test::lab;
 
 namespace {
 
-/// Labs in a folder that goes with the test.
+/// A temporary folder with one small lab for each given name.
 class Labs {
 public:
     explicit Labs(const QStringList& names = {})
@@ -41,7 +41,7 @@ private:
     QTemporaryDir m_folder;
 };
 
-/// "First: a b | (others): c"
+/// Formats the chapters and their exercises, as in "First: a b | (others): c".
 std::string told(const halab::lab::Course& course)
 {
     std::string out;
@@ -65,7 +65,8 @@ class CourseTest : public QObject {
     Q_OBJECT
 
 private Q_SLOTS:
-    /// Whoever plans a lesson reads docs/course.md: each exercise is there, in its chapter, as it is called today.
+    /// Teachers plan from docs/course.md, so it must list each exercise in its chapter, with its current title and
+    /// duration.
     void theCoursePageIsUpToDate()
     {
         QFile page(QString::fromStdString(lt::sourceFolder()) + QStringLiteral("/docs/course.md"));
@@ -85,7 +86,7 @@ private Q_SLOTS:
         }
     }
 
-    /// Each way fills the time that its title promises, and docs/course.md has its labs and minutes.
+    /// Each track must fill the time that its title states, and docs/course.md must list its labs and minutes.
     void theWaysAddUp()
     {
         const std::map<std::string, int> minutesADay{{"hour", 60}, {"half-day", 4 * 60}, {"two-days", 7 * 60}};
@@ -120,7 +121,7 @@ private Q_SLOTS:
                 QVERIFY2(text.find(row) != std::string::npos, ("docs/course.md does not have: " + row).c_str());
             }
         }
-        QCOMPARE(labs, marks.size()); // the longest way leaves nothing out
+        QCOMPARE(labs, marks.size()); // the longest track includes every lab
     }
 
     void waysHaveTheLabsThatAreThere()
@@ -203,7 +204,7 @@ private Q_SLOTS:
             "course.yaml:4:17: “../a” is not the name of a folder next to this file");
         row("a map for a name", "halab: 1\nchapters:\n  - title: A\n    exercises: [{a: b}]\n", "course.yaml:4:17: ");
     }
-    /// The mistake is told with its place, and no exercise is lost by it.
+    /// The error has a location, and all exercises are still listed.
     void mistakes()
     {
         QFETCH(QString, text);
@@ -227,7 +228,7 @@ private Q_SLOTS:
             course.mistake->message.find("is not a text file") != std::string::npos, course.mistake->message.c_str());
     }
 
-    /// Who writes a lab for the program also says where it is taught; a misspelt name would show here, too.
+    /// This also detects a misspelt lab name in course.yaml.
     void theProgramsOwnLabsAllHaveAPlace()
     {
         const auto machine = halab::makeMachineHost();
@@ -253,7 +254,7 @@ private Q_SLOTS:
         QVERIFY(lab.configuration.find("receivers:") != std::string::npos);
     }
 
-    /// The small picture of the start page goes by it.
+    /// The topology thumbnail on the start page uses these counts.
     void anAppIsNoReceiver()
     {
         const auto machine = halab::makeMachineHost();

@@ -1,5 +1,5 @@
-// What a finished step has to tell: what was predicted beside what came and the sum that explains it, the wrong ways,
-// and what the lab did where it solved the step. And what keeps a lab from going on, with its cure.
+// Tests the debrief of a finished step: predictions with their actual values and delay breakdown, feedback on mistakes,
+// and the commands of an automatic solution. Also tests obstacles that block a lab, and their repairs.
 
 #include "base/gotext.h"
 #include "exercise/question.h"
@@ -61,7 +61,7 @@ private Q_SLOTS:
             QTest::newRow(lab.id.c_str()) << QString::fromStdString(lab.folder);
     }
 
-    /// The sum has the value that is shown, to the tenth.
+    /// The parts of the delay breakdown must add up to the displayed value.
     void everyPredictionMeetsItsTruth()
     {
         QFETCH(QString, lab);
@@ -88,7 +88,7 @@ private Q_SLOTS:
                 if (!shown.sum.empty())
                     QVERIFY(halab::goParseFloat(shown.truth, truth));
                 QVERIFY2(std::abs(truth - halab::seconds(sum)) < 0.001, (asked.id + ": " + shown.truth).c_str());
-                if (shown.isTime && step.kind == "predict") // the lab's own answer is one for this timing
+                if (shown.isTime && step.kind == "predict") // the solution's answer must suit this timing
                     QVERIFY2(std::abs(std::stod(shown.answer) - std::stod(shown.truth)) <= 4,
                         (asked.id + ": " + shown.answer + ", not " + shown.truth).c_str());
             }
@@ -111,7 +111,7 @@ private Q_SLOTS:
         pass(**session, 15s);
         const auto guide = (*session)->snapshot().guide;
         QCOMPARE(question(guide, "notifications").truth, std::string("1"));
-        QCOMPARE(guide.steps[1].predictions.size(), std::size_t(2)); // they are answered where the truth appears
+        QCOMPARE(guide.steps[1].predictions.size(), std::size_t(2)); // shown in the step that reveals the result
         QCOMPARE(guide.steps[1].predictions[0].truth, std::string("1"));
         QCOMPARE(guide.steps[1].predictions[1].answer, std::string("3"));
         std::vector<std::string> names;
@@ -193,7 +193,7 @@ private Q_SLOTS:
         QCOMPARE(guide.steps[1].checks[0].wrongAnswers, 1);
     }
 
-    /// What a check says on the way is no reproach to somebody who does what the step asks for.
+    /// Interim feedback of a check is not recorded as a mistake if the student does what the step asks for.
     void rightWorkIsNoWrongWay()
     {
         const auto session = openSmall(lt::with(
@@ -265,7 +265,7 @@ private Q_SLOTS:
         QVERIFY(session->snapshot().guide.obstacles.empty());
     }
 
-    /// Without the receiver no message can be counted; that is the cause, and not the number.
+    /// Without the receiver no notification can be counted, so the feedback must blame the node, not the count.
     void aMissingNodeIsNamed()
     {
         auto session = Session::open({.labFolder = lt::sourceFolder() + "/labs/lose-one-prometheus",
@@ -285,7 +285,7 @@ private Q_SLOTS:
         QVERIFY2(guide.steps[1].predictions.empty(), "an attempt that has failed shows no truth");
     }
 
-    /// What has to run in the whole exercise can be started from the guide.
+    /// A node that must run throughout the exercise can be started from the guide.
     void aNodeThatHasToRunHasACure()
     {
         auto session = Session::open({.labFolder = lt::sourceFolder() + "/labs/one-label-too-many",

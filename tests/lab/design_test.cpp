@@ -1,4 +1,4 @@
-// The machines, zones and receivers of a cluster change while it runs.
+// Tests changing the machines, zones and receivers of a running cluster.
 
 #include "base/text.h"
 #include "cluster/design/design.h"
@@ -79,7 +79,8 @@ private Q_SLOTS:
         QCOMPARE(session.exercise().node(*added)->machine, std::string("machine-3"));
     }
 
-    /// Before there were zones, only nodes that met at localhost had a machine, under the name that its reader gave it.
+    /// In the older format, only nodes that share localhost have a machine, and its name comes from the deployment
+    /// reader.
     void anOlderSavedClusterBehavesAsBefore()
     {
         const std::string machine = "      machine: \"Docker of compose project .\"\n";
@@ -129,7 +130,8 @@ private Q_SLOTS:
         QCOMPARE(session.asLabFiles(), before);
     }
 
-    /// An alert that a route takes and hands on does not reach the receiver at the top, before or after.
+    /// An alert that matches a child route with `continue` does not reach the root receiver. Adding a route must not
+    /// change that.
     void theOthersGetWhatTheyGot()
     {
         const std::string nested =

@@ -1,4 +1,5 @@
-// A step whose check cannot be judged, because the machine was late: no failure, no points, and another try.
+// Tests a check that cannot be judged because the machine fell behind: it neither fails nor earns points, and can be
+// retried.
 
 #include "host/vocabulary.h"
 #include "support.h"
@@ -9,7 +10,7 @@ using halab::lab::NodeState;
 using halab::lab::Verdict;
 namespace lt = halab::test::lab;
 
-/// A hook that runs or not, on a machine that may be late.
+/// Fake evidence in which the test sets the time, the state of the nodes, and how far the machine has fallen behind.
 class LateMachine final : public halab::lab::Evidence {
 public:
     explicit LateMachine(halab::lab::Exercise exercise)

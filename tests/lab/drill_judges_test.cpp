@@ -1,4 +1,4 @@
-// The six judges of a drill and their excuses, on runs that are written down.
+// Tests the judges of the six drill promises and their exemptions, on run results given as text.
 
 #include "drill/judges.h"
 #include "drilled_pair.h"
@@ -13,8 +13,9 @@ class DrillJudgesTest : public QObject {
 
     using Seen = halab::lab::drill::Seen;
 
-    /// "SECONDS SENDER RECEIVER WHAT; …". WHAT is the number of a test alert or the name of another one. Before it, "-"
-    /// is a "resolved", "?" an attempt that did not arrive, and "*" two alerts at once.
+    /// Parses notifications written as "SECONDS SENDER RECEIVER ALERT; …". ALERT is the number of a test alert or the
+    /// name of another alert. The prefix "-" means resolved, "?" an attempt that did not arrive, and "*" two alerts in
+    /// one notification.
     static Seen seenIn(const QString& text)
     {
         Seen out{.notifications = {}, .fired = {}, .silences = {"2", "3"}, .until = 1300s, .end = 1450s};
@@ -37,6 +38,7 @@ class DrillJudgesTest : public QObject {
         return out;
     }
 
+    /// Returns one Watchdog notification per minute between the given seconds, as input for parseRunResult().
     static QString beats(int from, int to)
     {
         QString out;
@@ -75,6 +77,7 @@ class DrillJudgesTest : public QObject {
         row("both restart", "in-time", "restart am-1 + restart am-2", "600 am-2 pager 1", "no-way-left");
     }
 
+    /// Adds the cases for the promise "once", which forbids duplicate notifications.
     static void addCopies()
     {
         const QString twice = QStringLiteral("500 am-1 pager 1; 515 am-2 pager 1");
@@ -118,6 +121,7 @@ class DrillJudgesTest : public QObject {
         row("all were stopped", "silenced", "stop am-1 + stop am-2", "1400 am-1 pager 2", "broken");
     }
 
+    /// Adds the cases for the promise "noticed": the failure itself must raise an alert or stop the heartbeat.
     static void addNews()
     {
         const QString on = beats(360, 1440);

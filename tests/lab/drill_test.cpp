@@ -1,4 +1,4 @@
-// Drills of a small pair with one flaw or none.
+// Tests complete drills of a small HA pair that has one configuration flaw or none.
 
 #include "drilled_pair.h"
 #include "lab/live/drill_recording.h"
@@ -17,6 +17,7 @@ class DrillTest : public QObject {
     using Options = halab::lab::drill::Options;
     using Report = halab::lab::drill::Report;
 
+    /// A change for pairWithChanges() that removes the DiskFull rule from prom-2.
     static constexpr char lacksRule[] = "rules-2 | - {alert: DiskFull | # ";
 
     static Report drill(const QString& changes, Options options)

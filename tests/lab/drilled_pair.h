@@ -1,6 +1,6 @@
 #pragma once
 
-// A sound pair on two machines, for drills, and a way to give it a flaw.
+// Drill test fixtures: a correctly configured HA pair on two machines, and helpers to introduce flaws and failures.
 
 #include "base/human_duration.h"
 #include "base/text.h"
@@ -70,7 +70,8 @@ topology:
     return out;
 }
 
-/// `changes` has lines "BEGINNING OF FILE NAMES | OLD | NEW", in which \\n is a new line.
+/// Returns the pair with text replacements applied. Each line of `changes` is "FILE NAME PREFIX | OLD | NEW", in which
+/// a backslash followed by n stands for a line break.
 inline halab::lab::drill::Cluster pairWith(const QString& changes = {})
 {
     auto files = soundFiles();
@@ -90,7 +91,7 @@ inline halab::lab::drill::Cluster pairWith(const QString& changes = {})
     return {.nodes = exercise->nodes, .site = exercise->site};
 }
 
-/// "kill prom-1 + slow-receiver pager 20".
+/// Parses failures such as "kill prom-1 + slow-receiver pager 20". A number is a duration in seconds.
 inline std::vector<halab::lab::drill::Failure> failuresOf(const QString& text)
 {
     std::vector<halab::lab::drill::Failure> out;
@@ -107,7 +108,7 @@ inline std::vector<halab::lab::drill::Failure> failuresOf(const QString& text)
     return out;
 }
 
-/// All of it, to compare and to read.
+/// Formats the complete report, for comparisons and failure messages.
 inline QString textOf(const halab::lab::drill::Report& report)
 {
     std::string out = report.headline + "\n" + report.summary + "\n";

@@ -1,5 +1,5 @@
-// What checks look back into stays within bounds, however long a lab runs; a rare event is not pushed out by a
-// kind that comes all the time.
+// Tests that the event log used by checks stays within its limits however long a lab runs, and that frequent events do
+// not evict rare ones.
 
 #include "host/vocabulary.h"
 #include "lab/evidence/event_log.h"

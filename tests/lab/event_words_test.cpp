@@ -1,5 +1,5 @@
-// How events and reasons are told: each word of host/vocabulary.h has its text, no text is without its word, and a text
-// names fields that the vocabulary knows.
+// Tests the display texts of trace events and reasons. Every constant in the vocabulary headers has a well-formed text,
+// and every text has a constant.
 
 #include "host/reason_words.h"
 #include "host/vocabulary.h"
@@ -16,7 +16,7 @@ using namespace halab::lab;
 
 namespace {
 
-/// The words that a namespace of the vocabulary defines, in its order.
+/// Returns the values of the string constants that the header at `path` defines in the given namespace.
 QStringList wordsOf(const QString& space, const QString& path = QStringLiteral("/engine/host/vocabulary.h"))
 {
     QFile file(QString::fromStdString(test::lab::sourceFolder()) + path);
@@ -77,7 +77,7 @@ private Q_SLOTS:
             QVERIFY2(!words.label.empty() && !words.sentence.empty(), reason.data());
     }
 
-    /// Else its block would be empty.
+    /// Without it, the event's block in the story would be empty.
     void whatIsInTheStoryHasFewWords()
     {
         int told = 0;
@@ -89,7 +89,7 @@ private Q_SLOTS:
         QVERIFY(told > 20);
     }
 
-    /// A bracket that is not closed would swallow the rest.
+    /// An unclosed bracket would swallow the rest of the text.
     void textsAreWellFormed()
     {
         static const QRegularExpression form(
@@ -99,13 +99,13 @@ private Q_SLOTS:
                 QVERIFY2(form.match(QString::fromUtf8(text.data(), qsizetype(text.size()))).hasMatch(), kind.data());
     }
 
-    /// Who adds a fault is told where "You …" is missing.
+    /// Fails if a new fault lacks its "You …" text.
     void whatSomebodyDoesIsACommand()
     {
         int commands = 0;
         for (const auto& [kind, words] : eventWords()) {
             if (words.text.find("{by}") == std::string_view::npos || kind == std::string_view(kind::nodeStopping))
-                continue; // it is a command once the node has stopped
+                continue; // for a stop, nodeStopped carries the command
             auto event = eventOf(kind.data(), {{"by", std::string("student")}, {"file", std::string("am.yml")}});
             event.node = "am";
             QVERIFY2(commandOf(event).has_value(), kind.data());
@@ -128,7 +128,7 @@ private Q_SLOTS:
         QVERIFY(!commandOf(eventOf(kind::silenceExpired, {{"by", text("time")}})));
     }
 
-    /// Its id is a name of ours.
+    /// IDs are internal, and must not be shown.
     void aStepIsCalledByItsTitle()
     {
         const auto text = [](const char* value) { return std::string(value); };
@@ -181,7 +181,7 @@ private Q_SLOTS:
         row(eventOf(kind::labPace, {{"asked", 10.0}, {"reached", 2.0}}),
             "the lab runs at ×2: this machine is too slow for ×10");
         row(eventOf(kind::labPace, {{"asked", 10.0}, {"reached", 10.0}}), "the lab runs at ×10 again");
-        row(eventOf(kind::scrapeOk, {{"to", text("a")}}), ""); // too many, for a line each
+        row(eventOf(kind::scrapeOk, {{"to", text("a")}}), ""); // too frequent to print
     }
     void theConsolesLinesStay()
     {

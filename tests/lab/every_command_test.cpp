@@ -1,6 +1,7 @@
-// Each click that a student can make on a node or a link, in each step of each exercise: only the right ones tick a
-// check. A seed chooses a few for each exercise; HALAB_CASES=1000 tries all of them, HALAB_SEED chooses others. And a
-// student who does the right things is never sent back.
+// Tests the commands that a student can apply to a node or link, in each step of each exercise. Only the right ones
+// pass a check, and those never get negative feedback.
+//
+// A few commands per exercise are chosen at random. HALAB_CASES=1000 tries all, and HALAB_SEED changes the choice.
 
 #include "cluster/nodes/faults.h"
 #include "lab/runner/solver.h"
@@ -19,6 +20,7 @@ using halab::lab::LabCommand;
 using halab::lab::Session;
 using halab::lab::Step;
 
+/// A command, and the step in which the student gives it.
 struct Click {
     const Step* step = nullptr;
     LabCommand command;
@@ -33,7 +35,7 @@ std::unique_ptr<Session> openAt(const QString& lab, const std::string& step)
     return session && lt::goTo(**session, step) ? std::move(*session) : nullptr;
 }
 
-/// What the menus of the picture offer now.
+/// Returns the commands that the menus of the topology view offer in this state.
 std::vector<LabCommand> commandsIn(const halab::lab::Snapshot& snapshot)
 {
     std::vector<LabCommand> out;
@@ -51,7 +53,8 @@ std::vector<LabCommand> commandsIn(const halab::lab::Snapshot& snapshot)
     return out;
 }
 
-/// It is in the step's solution. A kill may stand for a stop, and a node for its twin where the anchor names neither.
+/// Returns whether `command` is in the step's solution. A kill counts as a stop, and any node of the same kind counts
+/// if the step's anchor names no particular node.
 bool isRight(const Session& session, const Step& step, const LabCommand& command)
 {
     const auto verbOf = [](const LabCommand& one) { return one.fault == "kill" ? "stop" : one.fault; };
@@ -71,7 +74,8 @@ bool isRight(const Session& session, const Step& step, const LabCommand& command
     });
 }
 
-/// The lesson is about a second app that fails, or a pod that starts again, in whichever way.
+/// Returns whether the command is a valid alternative to the solution. Two steps accept any way of making the second
+/// app fail or a pod restart.
 bool isAsGood(const QString& lab, const Click& click)
 {
     if (lab.endsWith(u"killed-by-a-probe"))
@@ -80,7 +84,7 @@ bool isAsGood(const QString& lab, const Click& click)
         (click.command.node == "app-2" || click.command.other == "app-2");
 }
 
-/// The checks of a step that give points within the next 40 s.
+/// Runs for up to 40 s, and returns the IDs of the step's passed checks, without guards.
 std::set<std::string> ticksOf(Session& session, const Step& step)
 {
     const int current = session.runner().currentStep();
@@ -94,7 +98,7 @@ std::set<std::string> ticksOf(Session& session, const Step& step)
     return out;
 }
 
-/// What the guide has against the student now; empty = nothing.
+/// Returns the text with which the guide currently blames the student, or an empty string.
 std::string reproachOf(const Session& session)
 {
     const auto guide = session.runner().view();
@@ -126,7 +130,8 @@ class EveryCommandTest : public QObject {
                     << QString::fromStdString(lab.folder);
     }
 
-    /// Of all steps in which something is to be done. `run` goes through them, and owns the steps.
+    /// Returns the wrong commands for every step that requires an action. Advances `run`, which owns the steps in the
+    /// result.
     static std::vector<Click> wrongClicks(const QString& lab, lt::Run& run)
     {
         namespace detail = every_command_detail;
@@ -150,7 +155,7 @@ class EveryCommandTest : public QObject {
     }
 
 private Q_SLOTS:
-    void wrongOnesTickNothing_data() { labs(false); } // in a challenge, any way counts
+    void wrongOnesTickNothing_data() { labs(false); } // a challenge accepts any approach
     void wrongOnesTickNothing()
     {
         namespace detail = every_command_detail;
@@ -192,7 +197,7 @@ private Q_SLOTS:
                 begun = run.step();
                 run.spec().rounds.empty() ? student.begin(run.spec().solve) : (void)run->play();
             }
-            run.pass(40ms); // less than lies between two commands
+            run.pass(40ms); // shorter than the interval between two commands
             const auto reproach = every_command_detail::reproachOf(*run);
             QVERIFY2(reproach.empty(), reproach.c_str());
         }

@@ -1,5 +1,5 @@
-// Solved by their own solutions, labs pass on real sockets, too. Each takes about ten seconds, so a few stand for all.
-// HALAB_LABS=all plays all.
+// Tests that labs pass with their own solutions on real sockets. Each takes about ten seconds, so only a sample runs
+// unless HALAB_LABS=all is set.
 
 #include "solved.h"
 #include "support/real_time.h"

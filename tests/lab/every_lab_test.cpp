@@ -1,5 +1,5 @@
-// Each lab in labs/, found there and not listed here, passes every check when it is played by its own solutions: in
-// each of its timings, in the simulated world. every_lab_loopback_test.cpp plays on real sockets.
+// Tests that every lab found in labs/ passes all checks with its own solutions, in each of its timings, in the
+// simulated world. every_lab_loopback_test.cpp covers real sockets.
 
 #include "solved.h"
 #include "support/registry.h"
@@ -21,7 +21,7 @@ private Q_SLOTS:
         QVERIFY(session);
         lt::expectSolvedItPasses(*session, 60min);
         const auto guide = session->snapshot().guide;
-        for (const auto& step : guide.steps) { // what “Solve it” predicts comes true
+        for (const auto& step : guide.steps) { // the predictions of “Solve it” must be correct
             for (const auto& check : step.checks)
                 for (const auto& question : check.questions)
                     if (!question.isTime && !question.truth.empty())

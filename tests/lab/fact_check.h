@@ -1,6 +1,7 @@
 #pragma once
 
-// Holds what cards, guide and “Why?” say against a TraceReader. It finds the claims in the English sentences.
+// Verifies the statements of node cards, the guide and the “Why?” page against the trace. Claims are extracted from the
+// English text with regular expressions.
 
 #include "exercise/question.h"
 #include "exercise/snapshot.h"
@@ -18,7 +19,7 @@ namespace halab::test::lab {
 
 class FactCheck {
 public:
-    /// How often each sort of claim was checked.
+    /// The number of checked claims in each category.
     using Tally = std::map<std::string, int>;
 
     FactCheck(halab::lab::Session& session, const TraceReader& trace, Tally& tally)
@@ -29,13 +30,13 @@ public:
     {
     }
 
-    /// What the trace has contradicted so far.
+    /// Returns the claims that the trace has contradicted so far.
     const std::set<std::string>& objections() const { return m_objections; }
 
-    /// Cards and guide as they are now.
+    /// Verifies the current node cards, links and guide. Does nothing directly after a relevant event.
     void look()
     {
-        // Checks look again 10 ms after an event, and the cards ask the nodes.
+        // The views lag behind: checks are re-evaluated 10 ms after an event, and the cards poll the nodes.
         constexpr Duration settles = std::chrono::milliseconds{250};
         const auto isNews = [&](const Event& event) { return m_session.world().now() - event.at < settles; };
         if (m_trace.last({kind::notificationReceived, kind::notificationSent, kind::nodeStarted, kind::nodeStopped,
@@ -59,7 +60,7 @@ public:
             step(one);
     }
 
-    /// The page “Why?”, for each notification so far.
+    /// Verifies the “Why?” page for all notifications so far.
     void why()
     {
         const auto account = explain::explain(explain::readTrace(m_trace.events()));
@@ -77,8 +78,10 @@ public:
     }
 
 private:
+    /// Returns whether a claim is true, given the capture groups of its pattern.
     using Match = std::function<bool(const std::vector<std::string>&)>;
 
+    /// Counts a claim, and stores it as a contradiction unless it holds.
     void expect(bool isSo, const std::string& sort, const std::string& text)
     {
         ++m_tally[sort];
@@ -86,7 +89,7 @@ private:
             m_objections.insert(sort + ": " + text);
     }
 
-    /// For each place in `text` that fits. "@" in the pattern is the name of a node.
+    /// Verifies each match of `pattern` in `text`. An "@" in the pattern captures a node name.
     void claim(const std::string& text, const char* sort, const std::string& pattern, const Match& isSo)
     {
         auto& expression = m_patterns[pattern];
@@ -109,7 +112,7 @@ private:
     {
         return QString::fromStdString(text).section(u' ', 0, 0).toDouble();
     }
-    /// "89 ms", "7.5 s", "10 min 20 s".
+    /// Returns whether a text such as "89 ms", "7.5 s" or "10 min 20 s" equals `time` after rounding.
     static bool isSpoken(const std::string& text, Duration time)
     {
         if (const auto minutes = text.find(" min "); minutes != std::string::npos)
@@ -151,7 +154,8 @@ private:
             serverCard(node);
     }
 
-    /// The trace does not say which alerts a reload has taken away.
+    /// Verifies the number of firing alerts. Skipped after a configuration change, because the trace does not record
+    /// which alerts a reload removed.
     void serverCard(const halab::lab::NodeView& node)
     {
         const auto* change = m_trace.last({kind::alertFiring, kind::alertResolved, kind::nodeStarted}, node.name);
@@ -169,7 +173,7 @@ private:
         }));
     }
 
-    /// What any sentence about the present may claim.
+    /// Verifies the claims in `text` about the current state of nodes, links, configuration and silences.
     void sentence(const std::string& text)
     {
         const std::string begins = "(?:^|[.:] |, (?:and|but|so) )";
@@ -205,7 +209,7 @@ private:
         });
     }
 
-    /// Its entry under `notification:`; null where it asks for something else.
+    /// Returns the `notification:` entry of a check in lab.yaml, or nullptr if it has another predicate.
     const yaml::Node* wishOf(const std::string& check) const
     {
         for (const auto& one : m_file.find("steps")->items)
@@ -215,6 +219,7 @@ private:
         return nullptr;
     }
 
+    /// Returns `text` with a role name or a leading {{variable}} replaced by its value.
     std::string meant(const std::string& text) const
     {
         if (!text.starts_with("{{"))
@@ -229,7 +234,8 @@ private:
         return value + (isWeb && node ? ":" + std::to_string(node->webPort) : "") + text.substr(text.find("}}") + 2);
     }
 
-    /// Since the check's clock began. Of one that has passed, only within its window.
+    /// Returns the matching notifications since the check's anchor. For a passed check, only those within its time
+    /// window count.
     std::vector<const Event*> arrivalsOf(const halab::lab::Judge& judge) const
     {
         const auto& time = judge.check().temporal;
@@ -242,7 +248,7 @@ private:
         return out;
     }
 
-    /// What stands in `text` for each {{name}} of `source`; nothing if it is another sentence.
+    /// Returns the value in `text` of each {{name}} in the template, or an empty map if `text` does not match it.
     static std::map<std::string, std::string> valuesIn(const std::string& text, const std::string& source)
     {
         static const QRegularExpression place(QStringLiteral(R"(\{\{(.*?)\}\})"));
@@ -297,7 +303,7 @@ private:
         if (view.state != StepState::Current && view.state != StepState::Passed)
             return;
         for (const auto& check : view.checks) {
-            // What has passed speaks of that moment, so it is read once.
+            // The text of a passed check describes the moment when it passed, so it is verified only once.
             const bool hasPassed = check.verdict == halab::lab::Verdict::Pass;
             if (hasPassed && !m_read.insert(check.id + check.text).second)
                 continue;
@@ -382,7 +388,8 @@ private:
         return true;
     }
 
-    /// A number of seconds has to lie between two things that happened to the group, or to be a wait of its own.
+    /// Returns whether the number of seconds equals a peer wait of the two notifications' groups, or the interval
+    /// between two related events.
     bool isDistance(const std::string& said, const Event& first, const Event& again) const
     {
         std::set<Time> times;

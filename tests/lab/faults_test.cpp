@@ -1,4 +1,4 @@
-// What each fault does to a pair of Alertmanagers, and what is shown and kept of it.
+// Tests the effect of each fault on a pair of Alertmanagers, and how it is displayed and recorded.
 
 #include "lab/recording/recorded_picture.h"
 #include "lab/words/event_words.h"
@@ -14,6 +14,7 @@ namespace faults_test_detail {
 using namespace halab;
 using namespace halab::lab;
 
+/// A settled, simulated Alertmanager pair and the events that it has produced since settling.
 struct Run {
     explicit Run(const std::map<std::string, std::string>& files = placed::files())
     {
@@ -30,14 +31,14 @@ struct Run {
         events.clear();
     }
 
-    /// The refusal; empty if there is none.
+    /// Performs semicolon-separated commands. Returns the error message if one is rejected, or an empty string.
     QString play(const QString& commands) const
     {
         const auto done = placed::play(*session, commands);
         return done ? QString() : QString::fromStdString(done.error().message);
     }
 
-    /// As the terminal tells it.
+    /// Returns the events as the terminal prints them.
     QString told() const
     {
         std::string out;
@@ -47,11 +48,11 @@ struct Run {
         return QString::fromStdString(out);
     }
 
-    mutable std::vector<Event> events; ///< the listener adds to them
+    mutable std::vector<Event> events; ///< appended to by the trace listener
     std::unique_ptr<Session> session;
 };
 
-/// All that is not as at the start.
+/// Returns a sorted summary of the active faults of machines, zones, nodes and links.
 QString troublesIn(const Snapshot& lab)
 {
     std::set<std::string> out;
@@ -145,7 +146,7 @@ private Q_SLOTS:
         QVERIFY2(run.told().contains(told), qPrintable(run.told()));
     }
 
-    /// Unlike a killed program's, whose machine still answers.
+    /// Connections time out. In contrast, the machine of a killed process refuses them.
     void aMachineThatIsOffRefusesNothing()
     {
         const Run run;
@@ -382,7 +383,7 @@ private Q_SLOTS:
             "You made pager answer with the status 503");
     }
 
-    /// It names a fault that no step asks for, and its cure takes it back. The lab's own solution does the same.
+    /// A fault that is part of the solution is not reported, and solving the step has the same effect as the command.
     void theGuide()
     {
         namespace detail = faults_test_detail;

@@ -1,5 +1,4 @@
-// Alerts that somebody fires by hand: repeated as a Prometheus repeats them, until they are resolved or their time is
-// over.
+// Tests manually fired alerts. They are resent as Prometheus does, until they are resolved or their duration ends.
 
 #include "base/json.h"
 #include "exercise/snapshot.h"
@@ -45,7 +44,7 @@ class FiringTest : public QObject {
         m_session->world().runUntil([] { return false; }, time);
     }
 
-    /// How many active alerts a node holds, by its own API; -1 where it does not answer.
+    /// Returns the number of active alerts according to the node's API, or -1 if it does not respond.
     int alertsOf(const std::string& node) const
     {
         int count = -1;
@@ -62,6 +61,7 @@ class FiringTest : public QObject {
         return count;
     }
 
+    // Fires `alert` and returns its ID, or 0 if it is rejected. `status` later receives the result of sending it.
     std::uint64_t fire(const PostedAlert& alert, Status* status = nullptr) const
     {
         const auto id = m_session->fire(alert, [status](const Status& said) {
@@ -86,7 +86,7 @@ private Q_SLOTS:
     }
     void cleanup() { m_session.reset(); }
 
-    /// An Alertmanager believes in it for four minutes: without repetition it would be over by then.
+    /// Without resending, the alert would expire after four minutes.
     void itFiresUntilItIsResolved()
     {
         const auto id = fire({.nodes = {"am-1", "am-2"}, .labels = {{"alertname", "TryIt"}}});
@@ -110,7 +110,7 @@ private Q_SLOTS:
         fire({.nodes = {"am-1"}, .labels = {{"alertname", "Short"}}, .lasts = 30s});
         pass(1s);
         QCOMPARE(alertsOf("am-1"), 1);
-        QCOMPARE(alertsOf("am-2"), 0); // not told of it
+        QCOMPARE(alertsOf("am-2"), 0); // not among the alert's nodes
         const auto fired = m_session->snapshot().fired;
         QCOMPARE(fired.front().until, fired.front().since + Duration(30s));
         pass(31s);
@@ -118,7 +118,7 @@ private Q_SLOTS:
         QVERIFY(m_session->snapshot().fired.empty());
     }
 
-    /// As from a Prometheus: who was away learns of it in the next round.
+    /// As with Prometheus, it arrives with the next resend.
     void whoWasAwayLearnsOfIt()
     {
         QVERIFY(lt::act(*m_session, "stop", "am-2"));

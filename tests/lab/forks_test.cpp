@@ -1,4 +1,5 @@
-// “What if” at the end of an exercise: the same run once more, with something else in it, comes out as the lab says.
+// Tests the “What if” forks at the end of an exercise. Replaying the run with the fork's change must give the outcome
+// that the lab describes.
 
 #include "exercise/exercise.h"
 #include "host/vocabulary.h"
@@ -30,12 +31,12 @@ private Q_SLOTS:
     {
         QTest::addColumn<QString>("lab");
         QTest::addColumn<int>("fork");
-        QTest::addColumn<int>("messages"); // to be told that something is broken, in the run as it was
+        QTest::addColumn<int>("messages"); // firing notifications in the original run
         QTest::addColumn<int>("otherwise");
-        QTest::addColumn<int>("seconds"); // for which the other run goes on longer
+        QTest::addColumn<int>("seconds"); // extra run time for the fork
         QTest::newRow("the Alertmanagers cannot hear each other") << "lose-one-prometheus" << 0 << 1 << 2 << 0;
         QTest::newRow("the first in line dies")
-            << "lose-one-prometheus" << 1 << 1 << 2 << 60; // and it is missed, a little later
+            << "lose-one-prometheus" << 1 << 1 << 2 << 60; // its own outage raises an alert a little later
         QTest::newRow("both apps at once") << "when-will-it-ring" << 0 << 3 << 2 << 0;
         QTest::newRow("grouped by name") << "one-label-too-many" << 0 << 3 << 1 << 0;
         QTest::newRow("one way is cut") << "split-brain" << 0 << 4 << 1 << 0;
@@ -88,7 +89,7 @@ private Q_SLOTS:
         const auto forks = (*run)->snapshot().guide.forks;
         QCOMPARE(forks.size(), std::size_t(2));
         QCOMPARE(forks[0].from, std::string("stop"));
-        QVERIFY(forks[1].say.find("3 s") != std::string::npos); // of this timing
+        QVERIFY(forks[1].say.find("3 s") != std::string::npos); // the value in the classroom timing
         QVERIFY(!(*run)->tryFork(2));
     }
 

@@ -1,5 +1,5 @@
-// What the engine finds in any lab, ahead of the lab's own guess: a file that cannot be loaded, a flag that waits for a
-// restart, a silence that nobody asked for.
+// Tests the failure causes that the engine detects in any lab, and that take precedence over the lab's own feedback: a
+// file that fails to load, a flag that needs a restart, and an unrequested silence.
 
 #include "student.h"
 #include "support/registry.h"
@@ -12,7 +12,7 @@ class GeneralCausesTest : public QObject {
 
     static constexpr const char* file = "/etc/alertmanager/config.yml";
 
-    /// One Alertmanager, and a check that fails ten seconds after its first alert.
+    /// Returns a lab with one Alertmanager, and a check that fails ten seconds after the first alert.
     static std::string lab(const std::string& solution)
     {
         return R"(halab: 1
@@ -47,6 +47,8 @@ finish: {text: The end.}
 )";
     }
 
+    /// Performs "break" or "mend" (the configuration), "flag", "silence", "fire" or a fault on the Alertmanager, and
+    /// lets time pass.
     static void act(halab::lab::Session& session, const QString& word)
     {
         const auto write = [&](const char* path, const char* text) {
@@ -75,7 +77,7 @@ finish: {text: The end.}
     }
 
 private Q_SLOTS:
-    /// Whoever is to remove something from a file has not done so by breaking it.
+    /// A student who must remove a key cannot pass by breaking the file.
     void nothingIsMissingFromAFileThatCannotBeRead()
     {
         auto text = QString::fromStdString(lab("{wait: 1s}"));
@@ -104,7 +106,7 @@ private Q_SLOTS:
     {
         QTest::addColumn<QString>("actions");
         QTest::addColumn<QString>("solution");
-        QTest::addColumn<QString>("obstacle"); // how it begins
+        QTest::addColumn<QString>("obstacle"); // expected prefix of its text
         QTest::addColumn<QString>("check");
         const auto row = [](const char* actions, const char* obstacle, const char* check,
                              const char* solution = "{wait: 1s}") {

@@ -1,5 +1,5 @@
-// A real Alertmanager joins a lab: it is shown as a guest, and neither the picture nor the checks take it for a member
-// that is missing or too many.
+// Tests that a real Alertmanager which joins a lab is shown as a guest. Neither the topology view nor the checks count
+// it as a missing or extra member.
 
 #include "exercise/snapshot.h"
 #include "lab/runner/runner.h"

@@ -1,4 +1,5 @@
-// A student who does nothing for ten minutes earns next to nothing in any lab, and does not pass its first step.
+// Tests that a student who is idle for ten minutes earns at most 10 points in any lab, and does not pass a first step
+// that needs an action.
 
 #include "solved.h"
 #include "support/registry.h"

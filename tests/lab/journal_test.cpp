@@ -1,5 +1,5 @@
-// A simulated run is repeated from the list of what was done to it: to any moment, and with the same trace.
-// HALAB_MOMENTS asks for more of them, HALAB_SEED for others.
+// Tests that a simulated run can be replayed from its journal to any moment, with an identical trace. HALAB_MOMENTS
+// sets the number of random moments, and HALAB_SEED the seed.
 
 #include "exercise/exercise.h"
 #include "host/random.h"
@@ -32,7 +32,7 @@ halab::lab::SessionOptions optionsFor(const std::string& lab)
     return {.labFolder = lt::sourceFolder() + "/labs/" + lab, .runtime = "simulated"};
 }
 
-/// Does this and that, as somebody would who plays with a lab and looks at it all the time.
+/// Simulates a student who performs random actions and takes frequent snapshots.
 class Student {
 public:
     Student(journal::JournaledSession& run, std::uint64_t seed)
@@ -109,7 +109,7 @@ private Q_SLOTS:
             QTest::newRow(lab) << QString::fromUtf8(lab);
     }
 
-    /// And to go on from it without any change is the run that it was.
+    /// Continuing from that moment must reproduce the original run.
     void anyMomentComesBack()
     {
         QFETCH(QString, lab);
@@ -141,7 +141,7 @@ private Q_SLOTS:
         }
     }
 
-    /// Two students who do the same: one looks at it all the time, in pauses too, and one does not.
+    /// Two runs get the same command, but only one of them pauses at events and takes snapshots.
     void lookingChangesNothing()
     {
         std::array<std::uint64_t, 2> digests{};
@@ -183,7 +183,7 @@ private Q_SLOTS:
         QVERIFY(std::ranges::is_sorted(heard) && heard.back() > heard.front() && heard.back() < 1);
     }
 
-    /// The lab has changed since: what was done does not meet what it met then.
+    /// The lab file has changed since the journal was written, so the replay diverges.
     void anotherLabIsNoticed()
     {
         const lt::LabFolder before(lt::smallLab());
@@ -251,7 +251,7 @@ private Q_SLOTS:
     }
 
 private:
-    /// Any moment of a lab of 30 minutes is back in two seconds: said here, not judged, for who works on the speed.
+    /// Prints how long each lab takes to replay 30 minutes. The target of two seconds is not asserted.
     static void measureHalfAnHour()
     {
         for (const auto* lab : playedLabs) {

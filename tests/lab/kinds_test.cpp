@@ -1,5 +1,5 @@
-// The table of the kinds of nodes has no gap: everything walks over it, so that a kind without an entry would be
-// nowhere.
+// Tests that the table of node kinds is complete. Other code iterates over it, so a kind without an entry would be
+// silently ignored.
 
 #include "cluster/nodes/kinds.h"
 #include "support/registry.h"
@@ -13,12 +13,13 @@ using namespace halab::lab;
 
 namespace {
 
-/// Whether a number is a value of the enum: the compiler writes others as "(NodeKind)7".
+/// Returns whether `kind` is a declared enumerator. The compiler prints other values as "(NodeKind)7".
 template <NodeKind kind> constexpr bool isNamedKind()
 {
     return std::string_view(__PRETTY_FUNCTION__).find("NodeKind)") == std::string_view::npos;
 }
 
+/// Returns the declared NodeKind enumerators among `numbers`.
 template <int... numbers> std::set<NodeKind> namedKinds(std::integer_sequence<int, numbers...> /*numbers*/)
 {
     std::set<NodeKind> out;
@@ -34,7 +35,7 @@ class KindsTest : public QObject {
 private Q_SLOTS:
     void eachValueHasOneEntry()
     {
-        constexpr int more = 64; // than there will ever be
+        constexpr int more = 64; // more than there will ever be kinds
         const auto all = everyKind();
         QCOMPARE(std::set<NodeKind>(all.begin(), all.end()), namedKinds(std::make_integer_sequence<int, more>()));
         QCOMPARE(all.size(), namedKinds(std::make_integer_sequence<int, more>()).size());
@@ -59,7 +60,7 @@ private Q_SLOTS:
         QVERIFY(!kindNamed("nobody"));
     }
 
-    /// A flag that names Alertmanagers is one of the program's.
+    /// The target flag is the one that lists the Alertmanagers.
     void eachTargetFlagIsThere()
     {
         for (const auto& info : kinds())

@@ -1,4 +1,4 @@
-// The model of Kubernetes: what it refuses in a manifest, and what it decides.
+// Tests the Kubernetes model: manifest validation, probes, scheduling, evictions and network policies.
 
 #include "cluster/nodes/kubernetes/manifests.h"
 #include "lab/placed_pair.h"
@@ -12,7 +12,8 @@ namespace kubernetes_test_detail {
 
 namespace played = halab::lab::kubernetes;
 
-/// Line 11 has what is added to the pod, line 13 what is added to its container.
+/// Returns a StatefulSet manifest with `pod` inserted at line 11 and `container` at line 13. READY and HEALTHY expand
+/// to probe handlers, and TERM to an affinity term.
 QString statefulSet(const QString& container = {}, const QString& pod = {})
 {
     return QString("apiVersion: apps/v1\nkind: StatefulSet\nmetadata: {name: p}\nspec:\n  replicas: 2\n"
@@ -40,7 +41,7 @@ QString policy(const QString& spec, const QString& name = "np")
 
 QString required() { return "affinity: {podAntiAffinity: {requiredDuringSchedulingIgnoredDuringExecution: [{TERM}]}}"; }
 
-/// p-0 runs on the machine a, p-1 on b. Each replays for 20 s.
+/// Returns the files of a lab in which p-0 runs on machine a and p-1 on machine b. Each takes 20 s to replay its WAL.
 std::map<std::string, std::string> labWith(const QString& manifest)
 {
     return {{"lab.yaml", R"(halab: 2
@@ -113,7 +114,7 @@ private Q_SLOTS:
         QCOMPARE(read.error().line, error.section(' ', 0, 0).toInt());
     }
 
-    /// Whichever key is misspelt, it is named at its line.
+    /// The error must name the key and its line.
     void noFieldIsIgnored()
     {
         using namespace kubernetes_test_detail;
@@ -140,7 +141,7 @@ private Q_SLOTS:
     {
         using namespace kubernetes_test_detail;
         QTest::addColumn<QString>("text");
-        QTest::addColumn<QString>("open"); // of TCP and UDP 9090, from a pod and from outside
+        QTest::addColumn<QString>("open"); // protocols allowed on port 9090 (T, U), from a pod and from outside
         const auto row = [](const char* spec, const char* open) { QTest::newRow(spec) << policy(spec) << open; };
         row("podSelector: {matchLabels: {app: q}}", "TU TU");
         row("podSelector: {}", "-- --");
@@ -169,7 +170,7 @@ private Q_SLOTS:
         QTEST(found.trimmed(), "open");
     }
 
-    /// Each row lists the events of some kinds, with their seconds since the first command.
+    /// Each row lists the expected events whose kind matches a pattern, with the seconds since the first command.
     void decisions_data()
     {
         using namespace kubernetes_test_detail;
@@ -288,7 +289,6 @@ private Q_SLOTS:
         QCOMPARE(told, QStringList({"evicted, placed on b", "livenessProbe failed 3×"}));
     }
 
-    /// What the link between two pods lets through, also after somebody has restored it by hand.
     void aPolicyHasTheLastWord()
     {
         using namespace kubernetes_test_detail;

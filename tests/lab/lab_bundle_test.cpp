@@ -1,4 +1,5 @@
-// A lab as a set of files that is passed on: what it takes from a folder, and what it refuses from outside.
+// Tests LabBundle, the shareable form of a lab: which files it collects from a folder, and which untrusted input it
+// rejects.
 
 #include "base/compression.h"
 #include "base/text.h"
@@ -13,7 +14,7 @@ class LabBundleTest : public QObject {
 
     using LabBundle = halab::lab::LabBundle;
 
-    /// The small lab, whose node `spare` is given these files.
+    /// Returns the small test lab with `files` mounted on its node `spare`.
     static std::string labWith(const std::string& files)
     {
         auto text = halab::test::lab::smallLab();
@@ -130,7 +131,7 @@ private Q_SLOTS:
         QVERIFY(!swollen && swollen.error().kind == halab::ErrorKind::Limit);
     }
 
-    /// Whatever is taken of changed bytes has exactly those bytes, and what is cut short is refused.
+    /// A truncated bundle must be rejected. A mutated one that is accepted must serialize to the same bytes.
     void changedBytesAreRefusedOrWhole()
     {
         const auto lab = LabBundle::of({{"a.yml", "a: 1"}, {"lab.yaml", labWith("/a: a.yml")}});
@@ -146,7 +147,7 @@ private Q_SLOTS:
         }
     }
 
-    /// Names and points are looked at beside other mistakes, in steps that may lack any part.
+    /// Names and points are validated even after other errors, so that validation must cope with incomplete steps.
     void aLabWithoutAnyOneLineHasMistakesWithPlaces_data()
     {
         QTest::addColumn<QString>("name");

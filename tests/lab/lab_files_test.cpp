@@ -1,4 +1,4 @@
-// What a lab may read of this machine, how its nodes may be called, and what is said before it is opened.
+// Tests which local files a lab may read, which node names are valid, and the summary shown before a lab is opened.
 
 #include "lab/loading/opening.h"
 #include "lab/support.h"
@@ -14,7 +14,8 @@ using halab::Reach;
 class LabFilesTest : public QObject {
     Q_OBJECT
 
-    /// A tree with labs/mine, conf/ beside it, and somebody's files around them.
+    /// A temporary folder with the lab labs/mine, the shared conf/, and private files, symlinks and special files that
+    /// the lab must not read.
     struct Tree {
         Tree()
         {
@@ -43,6 +44,7 @@ class LabFilesTest : public QObject {
         }
         void link(const QString& path, const QString& target) const { QFile::link(at(target), at(path)); }
 
+        /// Loads labs/mine with the file `source` mounted on one of its nodes.
         halab::Result<halab::lab::Exercise> load(const std::string& source) const
         {
             write("labs/mine/lab.yaml",
@@ -60,7 +62,7 @@ private Q_SLOTS:
     void whatIsRead_data()
     {
         QTest::addColumn<QString>("source");
-        QTest::addColumn<QString>("text"); ///< or, where it is refused, why
+        QTest::addColumn<QString>("text"); ///< the file's content, or the error if it is rejected
         QTest::addColumn<bool>("isRead");
         const auto row = [](const char* source, const char* text, bool isRead = false) {
             QTest::newRow(source) << source << text << isRead;

@@ -1,5 +1,5 @@
-// The laws that the exercises teach, each as measured on the real programs (Alertmanager 0.25 and 0.33, Prometheus
-// 2.42 and 3.5). Who changes a node so that one does not hold any more breaks a lesson, and learns it here by name.
+// Tests the timing behaviour that the exercises teach, as measured on the real programs (Alertmanager 0.25 and 0.33,
+// Prometheus 2.42 and 3.5). A failure here means that a change to a node has broken a lesson.
 
 #include "base/rfc3339.h"
 #include "host/vocabulary.h"
@@ -19,10 +19,11 @@ struct Values {
     const char* interval = "5s";
     const char* repeat = "1h";
     const char* turn = "3s";
-    const char* slow = "0s"; ///< the webhook's answer
-    int servers = 0; ///< with an app that they scrape, and a rule that fires when it is away
+    const char* slow = "0s"; ///< the webhook's response time
+    int servers = 0; ///< each scrapes the app and alerts when it is down
 };
 
+/// The beginning of the lab file, to which the remaining nodes are appended.
 constexpr auto head = R"yaml(halab: 1
 id: house
 title: House
@@ -37,7 +38,7 @@ topology:
     app: {kind: receiver}
 )yaml";
 
-/// Two Alertmanagers, a webhook, and what happened to them since somebody acted.
+/// A simulated lab with two Alertmanagers and a webhook, which records when notifications and other events occur.
 class House {
 public:
     explicit House(const Values& values)
@@ -64,11 +65,11 @@ public:
         m_session = std::move(*opened);
         m_session->world().runUntil([this] { return m_session->runner().isReady(); }, 1min);
         if (values.servers > 0)
-            run(12s); // a server begins to scrape 6 s after its start, and tells nobody before that
+            run(12s); // a Prometheus neither scrapes nor alerts in its first 6 s
         begin();
     }
 
-    /// What happens is counted from now on.
+    /// Discards the recorded events and measures times from now on.
     void begin()
     {
         m_zero = m_session ? m_session->world().now() : halab::zeroTime;
@@ -87,7 +88,7 @@ public:
         if (!done)
             m_error = done.error().toString();
     }
-    /// To both Alertmanagers, as a Prometheus does.
+    /// Posts an alert that started `age` ago to both Alertmanagers, as a Prometheus does.
     void alert(const char* name, halab::Duration age = {})
     {
         const auto since = halab::formatRfc3339Milli(m_session->world().now() - age);
@@ -101,9 +102,10 @@ public:
         }
     }
 
-    /// "alertmanager-1 2.0, alertmanager-2 5.0": who told the webhook, and after how many seconds.
+    /// Returns the sender and time in seconds of each notification, as in "alertmanager-1 2.0, alertmanager-2 5.0".
+    /// Returns the error message instead if the setup or a command failed.
     std::string told() const { return m_error.empty() ? m_told : m_error; }
-    /// When a node first had such an event; -1 if it had none.
+    /// Returns the seconds until the first event of this kind at `node`, or -1 if there was none.
     double first(const char* what, const char* node) const
     {
         const auto found = m_seen.find(std::string(what) + "@" + node);
@@ -151,6 +153,7 @@ private:
     lt::LabFolder m_folder;
     halab::Time m_zero = halab::zeroTime;
     std::string m_told, m_error;
+    /// Seconds since the measurement began, keyed by "kind@node".
     std::map<std::string, double> m_seen;
     std::unique_ptr<halab::lab::Session> m_session;
 };
@@ -181,7 +184,7 @@ private Q_SLOTS:
         QTest::addColumn<QString>("told");
         QTest::newRow("after three ticks") << "14s"
                                            << "alertmanager-1 2.0, alertmanager-1 17.0";
-        // 0.25 looks at the clock after its turn; 0.33 waits for the tick.
+        // 0.25 evaluates repeat_interval after its peer wait, whereas 0.33 waits for the next flush.
         QTest::newRow("between a tick and a turn") << "12s"
                                                    << "alertmanager-1 2.0, alertmanager-2 15.0";
     }
@@ -264,7 +267,7 @@ private Q_SLOTS:
         noticed.begin();
         noticed.command("heal", "alertmanager-1", "alertmanager-2");
         noticed.run(14s);
-        QCOMPARE(noticed.told(), std::string()); // nobody is told because of the healing
+        QCOMPARE(noticed.told(), std::string()); // healing causes no notification
         const auto joined = noticed.first(kind::memberJoined, "alertmanager-1");
         QVERIFY2(isWithin(joined, 0, 2.5), qPrintable(QString::number(joined)));
     }
@@ -312,7 +315,7 @@ private Q_SLOTS:
         house.run(12s);
         const auto told = QString::fromStdString(house.told());
         QVERIFY2(told.startsWith("alertmanager-1 over "), qPrintable(told));
-        // Sent last up to three evaluations before the stop, and believed for 8 s.
+        // The alert was last sent up to three evaluations before the stop, and is valid for 8 s.
         QVERIFY2(isWithin(told.section(' ', -1).toDouble(), 5.0, 9.1), qPrintable(told));
     }
 

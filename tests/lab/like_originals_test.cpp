@@ -1,5 +1,5 @@
-// In a lab an Alertmanager loses what the real one loses: unsaved changes at a kill, and gossip by chance. Labs,
-// clusters and recordings in version 1 of the format keep the kinder nodes that they were made with.
+// Tests that a lab's Alertmanager loses what the real one loses: unsaved state when killed, and occasional gossip
+// messages. Labs, clusters and recordings in format version 1 retain their lossless defaults.
 
 #include "analysis/cluster/cluster.h"
 #include "base/rfc3339.h"
@@ -27,7 +27,7 @@ using Files = std::map<std::string, std::string>;
 constexpr auto configuration = "route: {receiver: team, group_wait: 1s}\n"
                                "receivers: [{name: team, webhook_configs: [{url: 'http://webhook:8080/'}]}]\n";
 
-/// A cluster that somebody has written by hand. `flags` are further `args` of all Alertmanagers.
+/// Returns the files of a cluster in the given format version. `flags` are additional `args` for all Alertmanagers.
 Files written(int version, const std::string& flags = {}, int members = 2)
 {
     std::string peers;
@@ -43,7 +43,7 @@ Files written(int version, const std::string& flags = {}, int members = 2)
     return {{"lab.yaml", text}, {"am.yml", configuration}};
 }
 
-/// A lab that runs in the simulated world, and whose Alertmanagers have found each other.
+/// A simulated lab whose Alertmanagers have formed a cluster.
 class Cluster {
 public:
     explicit Cluster(const Files& files)
@@ -69,7 +69,7 @@ public:
     Session& session() { return *m_session; }
     const std::vector<std::string>& members() const { return m_members; }
     int count(const std::string& kind) { return m_counts[kind]; }
-    /// What the window shows as the notification log of the first Alertmanager.
+    /// Returns the number of notification log entries that the window shows for the first Alertmanager.
     std::size_t entriesShown() const { return m_deliveries.member(m_members.front())->log.size(); }
 
     void pass(Duration span)
@@ -194,7 +194,8 @@ private Q_SLOTS:
         QTest::newRow("seven, version 1") << 1 << 7 << true;
     }
 
-    /// Of seven, about one silence in eleven misses somebody. Full exchanges would hide that.
+    /// With seven members, about one silence in eleven misses a member. Push-pull syncs would hide that, so they are
+    /// postponed.
     static void whomGossipReaches()
     {
         QFETCH(const int, version);
@@ -234,7 +235,8 @@ private Q_SLOTS:
         }
     }
 
-    /// The exercise kills all Alertmanagers twice. The file holds the lab of that time, and the run is repeated in it.
+    /// The exercise kills all Alertmanagers twice. The run is replayed in the version 1 lab that the recording
+    /// contains.
     static void aRecordingOfVersionOneGoesOn()
     {
         const auto machine = halab::makeMachineHost();

@@ -1,10 +1,12 @@
-// Commands that look like what a step asks for and are not: no check may tick. Each lab has its own in
-// near_misses/LAB.yaml: the step, what is done instead, and the checks that have to stay open. Every check that judges
-// a command is in one of them. And no check that waits for silence may tick while nobody could have broken it.
-// A case can also say what the guide has to tell the student, and which checks have to tick: for a solution that is
-// written in another way, or a true answer in a cluster that the student has changed.
+// Tests near misses: commands that resemble what a step asks for, but must not pass its checks. near_misses/LAB.yaml
+// lists the step, the commands, and the checks that must stay open. Every check that judges a command needs a case.
 //
-//     test_lab near_misses doNotTick:silence-sync
+// A case can also require a text in the guide, and checks that must pass. This covers alternative solutions, and
+// correct answers in a cluster that the student has changed.
+//
+// Also tests that a check for the absence of notifications does not pass while none could be delivered.
+//
+//     test_lab near_misses nearMissesDoNotPass:silence-sync
 
 #include "base/yaml.h"
 #include "lab/runner/solver.h"
@@ -23,13 +25,15 @@ namespace lt = halab::test::lab;
 
 namespace near_misses_detail {
 
+/// One case of near_misses/LAB.yaml.
 struct NearMiss {
     std::string name, step;
     std::vector<halab::lab::Action> commands;
+    /// How long the checks are observed after the last command.
     halab::Duration watched = 30s;
-    std::vector<std::string> open; ///< the checks that must not have passed
-    std::vector<std::string> ticked; ///< those that must have, with all their points
-    std::string says; ///< a piece of what the guide shows at the end
+    std::vector<std::string> open; ///< IDs of checks that must not pass
+    std::vector<std::string> ticked; ///< IDs of checks that must pass with full points
+    std::string says; ///< a substring of the guide's final text
 };
 
 NearMiss nearMissFrom(const halab::yaml::Node& node, halab::lab::Reading& reading)
@@ -79,7 +83,7 @@ std::vector<NearMiss> nearMissesOf(const std::string& lab)
     return reading.complaints.empty() ? out : std::vector<NearMiss>{};
 }
 
-/// The first of the checks that has ticked; empty = none.
+/// Returns the first check in `miss.mustStayOpen` that has passed or does not exist, or an empty string.
 std::string tickedOf(const Session& session, const NearMiss& miss)
 {
     const auto hasTicked = [&](const std::string& id) {
@@ -90,7 +94,7 @@ std::string tickedOf(const Session& session, const NearMiss& miss)
     return found == miss.open.end() ? std::string() : *found;
 }
 
-/// The warnings, and what stands below the checks of the current step.
+/// Returns the guide's warnings and the feedback of the current step's checks.
 QString guideText(const Session& session)
 {
     const auto guide = session.runner().view();
@@ -104,14 +108,14 @@ QString guideText(const Session& session)
     return QString::fromStdString(out);
 }
 
-/// It passes when nothing has come until the end of its window.
+/// Returns whether the check passes when nothing happens during its time window.
 bool waitsForSilence(const halab::lab::Check& check)
 {
     using Kind = halab::lab::Temporal::Kind;
     return check.temporal.kind == Kind::Never || (check.temporal.kind == Kind::Count && check.temporal.max == 0);
 }
 
-/// One that has failed keeps its step open, and says that everything else has to run.
+/// Returns whether a guard check of the current step has failed, which prevents the step from passing.
 bool hasFailedGuard(const Session& session)
 {
     const auto& step = session.exercise().steps.at(std::size_t(session.runner().currentStep()));
@@ -120,7 +124,7 @@ bool hasFailedGuard(const Session& session)
     });
 }
 
-/// A way in which no notification can come, whatever the lesson is about.
+/// A fault that prevents all notifications in any lab when it is applied to the nodes of one kind.
 struct Hush {
     const char* verb;
     halab::lab::NodeKind kind;
@@ -128,7 +132,8 @@ struct Hush {
 constexpr std::array<Hush, 3> hushes{{{"stop", halab::lab::NodeKind::Alertmanager},
     {"pause", halab::lab::NodeKind::Alertmanager}, {"stop", halab::lab::NodeKind::Receiver}}};
 
-/// Does that to each such node which is up. Of the receivers the one that is notified; the others are apps.
+/// Applies the fault to every node of its kind. Among receivers, only "webhook" is affected, because the others are
+/// apps.
 void hush(Session& session, const Hush& way)
 {
     for (const auto& node : session.exercise().nodes) {
@@ -153,11 +158,12 @@ class NearMissesTest : public QObject {
             QTest::newRow(lab.folder.substr(lab.folder.rfind('/') + 1).c_str()) << QString::fromStdString(lab.folder);
     }
 
-    /// The step is solved as it should be, but from the moment on when the check begins to listen, none can come.
+    /// Solves the step, but blocks all notifications once `check` starts. Verifies that the check does not pass, or
+    /// that a guard fails.
     static void staysOpen(Session& run, const std::string& step, const std::string& check, const Hush& way)
     {
         const auto* judge = run.runner().judge(check);
-        if (judge->isSettled()) // it was decided while the step before was under way
+        if (judge->isSettled()) // already decided during the previous step
             return;
         if (!judge->isRunning())
             (void)run.solveStep();

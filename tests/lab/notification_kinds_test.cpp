@@ -1,5 +1,5 @@
-// The picture calls a notification a duplicate, a reminder or out of date, and “Why?” finds its cause. The two must not
-// contradict each other in any exercise.
+// Tests that the kind which the topology view gives a notification (duplicate, reminder, out of date) is consistent
+// with the cause that the “Why?” page finds.
 
 #include "explain/trace.h"
 #include "lab/solved.h"
@@ -30,7 +30,7 @@ class NotificationKindsTest : public QObject {
             return isOneOf({"reminder"});
         case Kind::Heartbeat:
             return true;
-        default: // it has news, or other labels than the one before
+        default: // an update, or labels that differ from the previous notification
             return isOneOf({"news", "two-alerts", "servers-disagree", "resolved-missed", "ran-out"});
         }
     }

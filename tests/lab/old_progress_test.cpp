@@ -1,5 +1,5 @@
-// Progress that release 1.0.0 has saved keeps its points. The file has a line for each exercise: its folder, and the
-// saved run of a student who is at its last step, or at its trial.
+// Tests that progress saved by release 1.0.0 retains its points. The fixture has one line per exercise: its folder, and
+// the saved run of a student at its last step or trial.
 
 #include "exercise/snapshot.h"
 #include "support.h"
@@ -37,7 +37,7 @@ private Q_SLOTS:
         QVERIFY2(guide.currentStep >= std::ssize(run->steps), lt::describe(session).constData());
         QCOMPARE(guide.score, run->score());
         QVERIFY(guide.steps.front().isReplayed);
-        for (const auto& step : guide.steps) { // one that the exercise has got since is not the student's
+        for (const auto& step : guide.steps) { // predictions added since must not appear as the student's
             for (const auto& said : step.predictions)
                 QVERIFY2(saved.contains(('"' + said.id + "\":").c_str()), said.id.c_str());
         }

@@ -1,4 +1,4 @@
-// In no lab does a step pass whose command was not done. idle_student_test.cpp has the first step of each.
+// Tests that no step of any lab passes without its command. idle_student_test.cpp covers the first steps.
 
 #include "host/vocabulary.h"
 #include "solved.h"
@@ -14,9 +14,8 @@ namespace lt = halab::test::lab;
 class OmittedStepsTest : public QObject {
     Q_OBJECT
 
-    /// Whether no time can pass the current step, whatever the nodes do: one of its questions has no answer, or its
-    /// checks still wait for a command. A lab that does commands by itself, in a setup or a play, is not trusted with
-    /// that.
+    /// Returns whether waiting can never pass the current step, because a question is unanswered or its checks still
+    /// wait for a command. The latter does not count in labs that issue commands themselves, in `setup` or `play`.
     static bool needsTheStudent(const halab::lab::Session& session)
     {
         namespace kind = halab::kind;
@@ -40,8 +39,8 @@ class OmittedStepsTest : public QObject {
 private Q_SLOTS:
     void noStepPassesWithoutItsCommand_data() { lt::labsAndTimings(); }
 
-    /// Solves all steps before each one that has a solution, and then does nothing for ten minutes. One minute
-    /// is enough for a step that the nodes cannot pass.
+    /// For each step with a solution, solves the earlier steps and then waits for ten minutes. One minute is enough if
+    /// requiresStudentAction() holds.
     void noStepPassesWithoutItsCommand()
     {
         QFETCH(QString, lab);
@@ -54,7 +53,7 @@ private Q_SLOTS:
         for (int omitted = 1; omitted < int(steps.size()); ++omitted) {
             const auto& step = steps[std::size_t(omitted)];
             if (step.solve.empty() || step.kind == "observe")
-                continue; // it only watches
+                continue; // the step needs no action
             const auto isThere = [&] {
                 if (runner.isReady() && runner.currentStep() > solved && runner.currentStep() < omitted &&
                     !session->isSolving()) {

@@ -1,4 +1,4 @@
-// Who drives a lab after each request, until the student has it again.
+// Tests the modes that LessonController goes through after each request, until control returns to the student.
 
 #include "lab/pilot/pilot.h"
 #include "support.h"
@@ -12,7 +12,7 @@ using halab::lab::LabMode;
 using halab::lab::Pilot;
 namespace lt = halab::test::lab;
 
-/// Writes down each mode that it sees, and what it is told.
+/// Wraps a LessonController and logs its modes and listener callbacks.
 class WatchedPilot final : private Pilot::Listener {
 public:
     explicit WatchedPilot(const std::string& lab)
@@ -30,7 +30,7 @@ public:
         m_pilot.open({.labFolder = m_folder.path(), .runtime = "simulated", .resume = std::move(resume)});
     }
 
-    /// Lets ten seconds of the lab pass, as the window does. The log is about them alone.
+    /// Clears the log, then drives the controller for ten seconds of lab time, as the window does.
     void attend()
     {
         m_log.clear();
@@ -45,6 +45,7 @@ public:
     }
 
 private:
+    /// Appends `entry` to the log unless it repeats the previous entry.
     void note(const char* word)
     {
         if (m_log.isEmpty() || m_log.last() != QLatin1String(word))
@@ -81,7 +82,7 @@ class PilotTest : public QObject {
 private Q_SLOTS:
     void eachRequestEndsWithTheStudent_data()
     {
-        QTest::addColumn<QString>("stopped"); // by the student, before
+        QTest::addColumn<QString>("stopped"); // the node that the student stops first
         QTest::addColumn<QString>("requests");
         QTest::addColumn<QString>("log");
         QTest::addColumn<int>("step");

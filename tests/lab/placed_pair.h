@@ -1,6 +1,7 @@
 #pragma once
 
-// Two Alertmanagers on two machines in two zones, and a pager on a third machine. Its times are short.
+// A test lab with short intervals: two Alertmanagers on two machines in two zones, and a pager on a third machine. Also
+// has helpers that load and drive any in-memory lab.
 
 #include "cluster/nodes/faults.h"
 #include "exercise/snapshot.h"
@@ -40,6 +41,7 @@ topology:
 )";
 }
 
+/// Returns lab.yaml and an Alertmanager configuration whose webhook URL has the host `pager`.
 inline std::map<std::string, std::string> files(const std::string& lab = labText(), const std::string& pager = "pager")
 {
     return {{"lab.yaml", lab},
@@ -66,7 +68,8 @@ inline Result<std::unique_ptr<halab::lab::Session>> open(
     return halab::lab::Session::open(options, std::move(*exercise));
 }
 
-/// Does "machine.off a; fire X; wait 10s", in the words of `halab run`. The error is that of the first that is refused.
+/// Performs commands in the syntax of `halab run`, such as "machine.off a; fire X; wait 10s". Stops at the first
+/// rejected one and returns its error.
 inline Status play(halab::lab::Session& session, const QString& commands)
 {
     for (const auto& one : commands.split(u';', Qt::SkipEmptyParts)) {
@@ -91,7 +94,7 @@ inline Status play(halab::lab::Session& session, const QString& commands)
     return {};
 }
 
-/// Both run, and each has the other as its peer.
+/// Runs until all nodes are running and see all their peers. Returns false if that takes more than a minute.
 inline bool settle(halab::lab::Session& session)
 {
     Time next = zeroTime;
@@ -108,7 +111,7 @@ inline bool settle(halab::lab::Session& session)
         std::chrono::minutes{1});
 }
 
-/// What the pager has received: "X from am-1, X from am-2".
+/// Returns the received notifications in sorted order, as in "X from am-1, X from am-2".
 inline QString received(const std::vector<Event>& events)
 {
     QStringList out;

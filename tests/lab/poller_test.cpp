@@ -1,4 +1,4 @@
-// How often the lab asks its nodes, and what it keeps of their answers.
+// Tests how often the lab polls its nodes, and how it caches their responses.
 
 #include "cluster/nodes/poller.h"
 #include "host/http/server.h"
@@ -10,7 +10,7 @@ using namespace std::chrono_literals;
 
 namespace poller_test {
 
-/// A node with answers by path, and a poller that looks ten times a second.
+/// A node that serves a fixed response for each path, and a poller that ticks ten times per second.
 struct PolledNode {
     explicit PolledNode(std::unique_ptr<World> made)
         : world(std::move(made))

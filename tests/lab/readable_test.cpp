@@ -1,4 +1,4 @@
-// Texts that a person reads aloud once and understands: the judge, and all texts that it has to find nothing in.
+// Tests the readability linter, and that the texts of our own labs and program pass it.
 
 #include "lab/loading/advice.h"
 #include "lab/loading/readable.h"
@@ -18,7 +18,7 @@ struct Text {
     int line = 0;
 };
 
-/// What tr() and its sisters are given in a source file: "several " "pieces" are one text.
+/// Returns the string arguments of tr() and similar calls in C++ source. Adjacent literals are joined.
 QList<Text> translatedTexts(const QString& source)
 {
     static const QRegularExpression call(QStringLiteral(
@@ -39,7 +39,8 @@ QList<Text> translatedTexts(const QString& source)
     return out;
 }
 
-/// As the judge wants it: tags and what is said of several stand apart, quotes are quotes.
+/// Converts a source literal to plain text for the linter. Removes escapes and emphasis, and makes paragraph breaks of
+/// other tags and of plural separators.
 std::string plain(QString text)
 {
     static const QRegularExpression emphasis(QStringLiteral("</?(?:b|i|code)>")), tag(QStringLiteral("<[^<>]*>"));
@@ -57,7 +58,7 @@ private Q_SLOTS:
     void judges_data()
     {
         QTest::addColumn<QString>("text");
-        QTest::addColumn<QString>("said"); // the rules, each with the word at which it complains
+        QTest::addColumn<QString>("said"); // "rule:word" for each expected finding
         const auto row = [](const char* text, const char* said) {
             QTest::newRow(text) << QString::fromUtf8(text) << QString::fromUtf8(said);
         };
@@ -114,7 +115,7 @@ private Q_SLOTS:
         QCOMPARE(out.join(u' '), said);
     }
 
-    /// Line and column are those of the sentence, wherever the file breaks its lines.
+    /// The line and column must be right however the YAML scalar is quoted or wrapped.
     void authorsAreShownThePlace()
     {
         const auto places = [](const std::string& text) {
@@ -132,7 +133,7 @@ private Q_SLOTS:
         QCOMPARE(places("Stop it.\n      Nobody is told. # halab: allow better-word"), std::string());
     }
 
-    /// What the program brings is an example to everybody who writes a lab.
+    /// The bundled labs serve as examples for lab authors.
     void ourOwnLabsAreReadable()
     {
         const auto machine = halab::makeMachineHost();
@@ -153,7 +154,7 @@ private Q_SLOTS:
         QVERIFY2(bad.isEmpty(), qPrintable(u'\n' + bad.join(u'\n')));
     }
 
-    /// The window, and the engine's own sentences.
+    /// Covers the user-visible texts of both the window and the engine.
     void theProgramIsReadable_data()
     {
         QTest::addColumn<QString>("folder");
@@ -182,7 +183,7 @@ private Q_SLOTS:
         QVERIFY2(bad.isEmpty(), qPrintable(u'\n' + bad.join(u'\n')));
     }
 
-    /// A reader that finds nothing proves nothing.
+    /// Guards against an extractor that finds no texts, which would make the previous test pass trivially.
     void textsOfSourcesAreFound()
     {
         const auto texts = readable_test::translatedTexts(QStringLiteral(

@@ -1,6 +1,6 @@
 #pragma once
 
-// Runs that are taken down, opened from their bytes alone, and judged again.
+// Test helpers that record a run, parse the recording from its bytes, and regrade it.
 
 #include "exercise/snapshot.h"
 #include "lab/recording/recording.h"
@@ -13,6 +13,7 @@ using halab::lab::GuideView;
 using halab::lab::Recording;
 using halab::lab::Session;
 
+/// Opens a course lab with recording enabled. Logs a warning and returns nullptr on failure.
 inline std::unique_ptr<Session> open(
     const std::string& lab, const std::string& runtime, const std::string& timing, double speed = 1)
 {
@@ -28,7 +29,7 @@ inline std::unique_ptr<Session> open(
     return session ? std::move(*session) : nullptr;
 }
 
-/// All that a student reads in a guide.
+/// Formats the guide's texts, verdicts and points, so that two guides can be compared.
 inline QString told(const GuideView& guide)
 {
     std::string out = guide.title + "\n" + std::to_string(guide.score) + " of " + std::to_string(guide.scoreMax) + " " +
@@ -53,6 +54,7 @@ inline QString told(const GuideView& guide)
     return QString::fromStdString(out);
 }
 
+/// Serializes the session's recording and parses it. Aborts on an error, or if it exceeds 1 MB per minute of lab time.
 inline Recording readAgain(Session& session)
 {
     const auto bytes = session.recording({});
@@ -68,7 +70,7 @@ inline Recording readAgain(Session& session)
     return std::move(*recording);
 }
 
-/// Solves the lab. Its recording then gives the same guide, word for word.
+/// Solves the lab and verifies that regrading its recording gives an identical guide.
 inline void expectJudgedAgainAsItWas(const std::string& lab, const std::string& runtime)
 {
     const auto session = open(lab, runtime, "classroom", 5);

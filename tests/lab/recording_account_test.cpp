@@ -1,4 +1,4 @@
-// What is told of a recorded run, and of two of them; and a file of the first version of the format.
+// Tests summarizing, comparing and resuming recorded runs, reading format version 1, and the text diffs in recordings.
 
 #include "lab/recording/comparison.h"
 #include "lab/recording/go_on.h"
@@ -45,7 +45,7 @@ private Q_SLOTS:
         const auto session = open();
         QVERIFY(session);
         QVERIFY(session->world().runUntil([&] { return session->runner().isReady(); }, 1min));
-        runs(*session, 1s); // there is a picture of it running
+        runs(*session, 1s); // so that a snapshot shows the node running
         QVERIFY(lt::act(*session, "stop", "hook").has_value());
         runs(*session, 5s);
         session->answer("what", "it sang");
@@ -61,7 +61,7 @@ private Q_SLOTS:
         QVERIFY(!stop.moments.empty());
         QCOMPARE(stop.moments.front().text, std::string("You stopped hook"));
         QVERIFY(!stop.decisive.empty());
-        // The picture after it has the node stopped, and the one before it has not.
+        // The recorded view shows the node running before the command and stopped after it.
         const auto stateAt = [&](halab::Time at) { return halab::lab::pictureAt(recording, at).nodes.front().state; };
         QCOMPARE(int(stateAt(stop.moments.front().at - 200ms)), int(halab::lab::NodeState::Running));
         QCOMPARE(int(stateAt(stop.moments.front().at + 500ms)), int(halab::lab::NodeState::Stopped));
@@ -90,7 +90,7 @@ private Q_SLOTS:
         QVERIFY(!halab::lab::compare(one, foreign));
     }
 
-    /// From the file alone, in a folder in which nothing else is.
+    /// Uses only the recording, whose lab is unpacked into an empty folder.
     void aSimulatedRunGoesOn()
     {
         const auto before = halab::lab::journal::open(
@@ -122,7 +122,7 @@ private Q_SLOTS:
         QVERIFY(!halab::lab::goOnFrom(real, real.result.at, {.labFolder = *lab}).has_value());
     }
 
-    /// It has to be read for ever.
+    /// This format must remain readable in all future releases.
     void aFileOfTheFirstVersion()
     {
         const auto machine = halab::makeMachineHost();

@@ -1,4 +1,4 @@
-// Recordings of runs on real sockets.
+// Tests recordings of runs on real sockets.
 
 #include "base/gzip_stream.h"
 #include "recorded.h"
@@ -14,7 +14,6 @@ class RecordingLoopbackTest : public QObject {
 private Q_SLOTS:
     void itIsJudgedAgainAsItWas() { recorded::expectJudgedAgainAsItWas("silence-sync", "loopback"); }
 
-    /// Neither the folders of this machine nor its name.
     void nothingOfTheMachineIsInIt()
     {
         const auto session = recorded::open("silence-sync", "loopback", "classroom", 10);

@@ -1,4 +1,5 @@
-// A run that was taken down is opened from its bytes alone, and judged again with the same words.
+// Tests that regrading a recording from its bytes alone reproduces the guide exactly, and that invalid files are
+// rejected.
 
 #include "base/compression.h"
 #include "base/gzip_stream.h"
@@ -38,7 +39,7 @@ private Q_SLOTS:
         recorded::expectJudgedAgainAsItWas(lab.toStdString(), "simulated");
     }
 
-    /// Wrong answers, hints, skipped steps, a run that is not over.
+    /// Covers wrong answers, hints, skipped steps and an unfinished run.
     void itKeepsWhatWentWrong()
     {
         const auto session = recorded::open("lose-one-prometheus", "simulated", "classroom");
@@ -63,7 +64,7 @@ private Q_SLOTS:
         QVERIFY(!recording.result.isFinished);
     }
 
-    /// The second one begins while the first could still succeed.
+    /// The second play starts while the first could still succeed.
     void itKeepsEachPlay()
     {
         const auto session = recorded::open("ghost", "simulated", "classroom");

@@ -1,4 +1,4 @@
-// What `config.set` writes over a value of a file that a student may have changed.
+// Tests how `config.set` replaces a value in a YAML file that the student may have edited.
 
 #include "exercise/substitute.h"
 #include "support/registry.h"
@@ -68,7 +68,7 @@ private Q_SLOTS:
         const auto once = replaceValue(before, path, value);
         QVERIFY2(once.has_value(), once ? "" : once.error().toString().c_str());
         QCOMPARE(*once, after);
-        QCOMPARE(*replaceValue(*once, path, value), after); // a second time changes nothing
+        QCOMPARE(*replaceValue(*once, path, value), after); // must be idempotent
     }
 
     void whatIsNotThere()
@@ -77,7 +77,7 @@ private Q_SLOTS:
         QVERIFY(!replaceValue("a: [\n", "a", "b").has_value());
     }
 
-    /// Timings shorten values of files, and of expressions, too.
+    /// Timings use this to override values in files, including expressions with commas and braces.
     void aTimingLeavesNothingBehind()
     {
         const std::string file = "- expr: up{job=\"app\"} == 0, or so\n- {a: 1, b: 2}\n";

@@ -1,4 +1,4 @@
-// Who comes back is brought to the step that was left, with the points of that time.
+// Tests that resuming a saved run returns the student to the same step, with the same points.
 
 #include "exercise/snapshot.h"
 #include "lab/saved_run.h"
@@ -59,7 +59,7 @@ private Q_SLOTS:
         QVERIFY(second.has_value());
         auto& after = **second;
         QCOMPARE(after.snapshot().guide.stepsToResume, 2);
-        QVERIFY(!lt::act(after, "stop", "alertmanager-1").has_value()); // who cannot wait spoils nothing
+        QVERIFY(!lt::act(after, "stop", "alertmanager-1").has_value()); // commands are rejected while resuming
         QVERIFY2(until(after, 2min, [&] { return after.snapshot().guide.stepsToResume == 0; }),
             lt::describe(after).constData());
         const auto guide = after.snapshot().guide;
@@ -71,7 +71,7 @@ private Q_SLOTS:
         QVERIFY(!guide.steps[0].checks[1].questions[0].truth.empty());
         QCOMPARE(after.world().speed(), 1.0);
 
-        // And it goes on as it would have.
+        // The resumed run can be finished normally.
         after.answer("why", "its peer's log entry said it was done");
         QVERIFY2(
             until(after, 1min, [&] { return after.runner().currentStep() == 3; }), lt::describe(after).constData());

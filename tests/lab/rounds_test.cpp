@@ -1,4 +1,4 @@
-// Rounds: the same is tried several times, each time with something else missing, and each round is judged by itself.
+// Tests rounds: a step repeats the same actions under a different fault each time, and judges each round separately.
 
 #include "support.h"
 #include "support/registry.h"
@@ -13,7 +13,8 @@ namespace lt = halab::test::lab;
 class RoundsTest : public QObject {
     Q_OBJECT
 
-    /// In each round "spare" stops once: first while the hook is away, then while the line between them is.
+    /// Returns a lab with two rounds that each stop "spare" once: first with "hook" stopped, then with the link between
+    /// them cut.
     static std::string lab()
     {
         auto text = lt::smallLab();
@@ -72,7 +73,7 @@ class RoundsTest : public QObject {
     }
 
 private Q_SLOTS:
-    /// Points are those of 25 twice and 10 once, with the 40 of the question.
+    /// The points add up to 100: 25 in each round, 10 in the second only, and 40 for the question.
     void eachRoundHasItsChecks()
     {
         const auto exercise = lt::load(lab());
@@ -98,7 +99,7 @@ private Q_SLOTS:
         QVERIFY(m_session->play());
         pass(2s);
         QCOMPARE(rounds()[0].told, 1);
-        QCOMPARE(rounds()[0].verdict, Verdict::Unknown); // another message may still come
+        QCOMPARE(rounds()[0].verdict, Verdict::Unknown); // another event may still arrive
         QCOMPARE(rounds()[1].told, -1);
         QVERIFY2(!m_session->play(), "one trial at a time");
         pass(10s);

@@ -1,4 +1,4 @@
-// In each lab the same seed gives the same trace, and every seed the same verdict.
+// Tests that in each lab the same seed gives the same trace, and that the solution passes with every seed.
 
 #include "solved.h"
 #include "support/registry.h"
@@ -12,13 +12,13 @@ class SameSeedTest : public QObject {
 private Q_SLOTS:
     void theSameSeedGivesTheSameTrace_data() { lt::labsAndTimings(); }
 
-    /// HALAB_SEEDS=200 asks for so many seeds.
+    /// HALAB_SEEDS=200 also runs the seeds from 7 to 199.
     void theSameSeedGivesTheSameTrace()
     {
         QFETCH(QString, lab);
         QFETCH(QString, timing);
         std::vector<std::uint64_t> digests;
-        bool hasCluster = false; // without gossip there is no chance in it
+        bool hasCluster = false; // without gossip, the seed has no effect
         std::vector<std::uint64_t> seeds{5, 5, 6};
         for (int more = 7; more < qEnvironmentVariableIntValue("HALAB_SEEDS"); ++more)
             seeds.push_back(std::uint64_t(more));

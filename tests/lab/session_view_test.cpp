@@ -1,4 +1,5 @@
-// What the cards say about Alertmanagers that have several groups at a time.
+// Tests what session snapshots show about Alertmanagers: the peer wait countdown with several groups, and the gossip
+// links.
 
 #include "exercise/snapshot.h"
 #include "host/vocabulary.h"
@@ -36,7 +37,7 @@ private Q_SLOTS:
             const halab::lab::PostedAlert alert{.nodes = {"alertmanager-1", "alertmanager-2"},
                 .labels = {{"alertname", "Test"}, {"instance", instance}}};
             QVERIFY(session.fire(alert, [](const halab::Status& /*status*/) {}));
-            session.world().runUntil([] { return false; }, 500ms); // half of what position 1 waits
+            session.world().runUntil([] { return false; }, 500ms); // half the peer wait at position 1
         }
         const auto waited = [&] {
             const auto nodes = session.snapshot().nodes;
@@ -49,7 +50,7 @@ private Q_SLOTS:
         QCOMPARE(waited(), -1.0);
     }
 
-    /// Two of three Alertmanagers see two members each, and neither has ever heard of the third.
+    /// At first, two of the three Alertmanagers form a cluster, and neither knows the third.
     void gossipLinksArePeers()
     {
         const auto opened = halab::lab::Session::open({.labFolder = lt::sourceFolder() + "/labs/moving-house",
@@ -60,7 +61,7 @@ private Q_SLOTS:
         auto& session = **opened;
         QVERIFY(session.world().runUntil([&] { return session.runner().isReady(); }, 3min));
         const auto peers = [&] {
-            (void)session.snapshot(); // asks the nodes
+            (void)session.snapshot(); // triggers polling of the nodes
             session.world().runUntil([] { return false; }, 10s);
             (void)session.snapshot();
             session.world().runUntil([] { return false; }, 1s);

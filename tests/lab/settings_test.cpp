@@ -1,4 +1,4 @@
-// What a check says of a node's files and flags: what is written there, for how long, and whether the node has read it.
+// Tests the `config` predicate on a node's flags: the value, a minimum duration, and whether the node has loaded it.
 
 #include "support.h"
 #include "support/registry.h"
@@ -50,7 +50,6 @@ private Q_SLOTS:
         QCOMPARE(runner.judge("stopped")->verdict() == halab::lab::Verdict::Pass, holds);
     }
 
-    /// Written after the start, it is only on paper.
     void aFlagIsInUseAfterAStart()
     {
         const lt::LabFolder lab(lt::with(lt::smallLab(), "node: {name: hook, state: stopped}",

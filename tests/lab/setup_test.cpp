@@ -1,4 +1,5 @@
-// What a lab does before the first step: the student has to find out, so nothing tells of it before the end.
+// Tests the hidden setup that a lab performs before its first step. The student must diagnose it, so it is revealed
+// only at the end.
 
 #include "exercise/snapshot.h"
 #include "host/vocabulary.h"
@@ -16,7 +17,8 @@ namespace lt = halab::test::lab;
 
 namespace setup_test_detail {
 
-/// Two Alertmanagers. The seed decides whether their link is cut or one of them has another peer timeout.
+/// Returns a lab with two Alertmanagers. The seed decides whether their link is cut or one has a different peer
+/// timeout.
 std::string hiddenLab()
 {
     return R"(halab: 1
@@ -66,7 +68,7 @@ grading: {pass: 70}
 )";
 }
 
-/// A session with what its listener has heard.
+/// A lab session and the events that its listener has received.
 struct Heard {
     explicit Heard(const std::string& text, std::uint64_t seed, const std::string& runtime = "simulated")
         : lab(text)
@@ -102,7 +104,7 @@ struct Heard {
 
     lt::LabFolder lab;
     std::vector<halab::Event> events;
-    std::unique_ptr<Session> session; ///< goes first: it tells the others
+    std::unique_ptr<Session> session; ///< destroyed first, because it appends to `events`
 };
 
 } // namespace setup_test_detail
@@ -160,7 +162,7 @@ private Q_SLOTS:
         const bool isCut = cause == QLatin1String("a cut link");
         QCOMPARE(session.world().links().between("am-1", "am-2").cut, isCut);
         QVERIFY(!lab.looksCut());
-        QVERIFY(session.snapshot().hasSecrets); // the menu of a link offers to heal it all the same
+        QVERIFY(session.snapshot().hasSecrets); // so the link's menu still offers to heal it
         for (const auto* const word : {kind::linkChanged, kind::flagsChanged, kind::silenceCreated})
             QVERIFY2(!lab.hasHeard(word), word);
         const auto settings = session.settings("am-2");
@@ -178,7 +180,7 @@ private Q_SLOTS:
         QVERIFY(session.world().runUntil([&] { return lab.looksCut() == isCut; }, 10s));
     }
 
-    /// Everybody sees it in the picture, so the story tells it, too.
+    /// The topology view shows these actions, so they are reported like any others.
     void whatAStepPlaysIsNotToFindOut()
     {
         const Heard lab(lt::with(hiddenLab(), "    kind: diagnose\n",
@@ -220,7 +222,7 @@ private Q_SLOTS:
             guide.warnings, std::vector<std::string>{"The lab cannot start: am-1 is running, so it cannot be started"});
     }
 
-    /// Repeated as a Prometheus does it, an alert lasts as long as it should and no longer.
+    /// The alert is resent as Prometheus does, and fires for the given duration and no longer.
     void anAlertIsRepeatedUntilItIsOver()
     {
         auto text = lt::with(hiddenLab(), "  - silence.create: {at: am-1, match: {alertname: Old}}",
@@ -239,7 +241,7 @@ private Q_SLOTS:
         QVERIFY(!world.runUntil(burns, 20s));
     }
 
-    /// Whoever begins again finds another cause; whoever comes back finds their own.
+    /// A new run gets a random cause, while a resumed run retains its own.
     void chanceHidesAnotherEachTime()
     {
         std::set<std::uint64_t> seeds;

@@ -1,4 +1,4 @@
-// A question with several right choices, of which some stand in a node's files.
+// Tests a question with several correct choices, some of which refer to locations in a node's files.
 
 #include "lab/saved_run.h"
 #include "support.h"
@@ -33,7 +33,7 @@ class SeveralAnswersTest : public QObject {
     {
         return m_session->runner().view().steps.back().checks.front().questions.front();
     }
-    /// "y z x": one after the other.
+    /// Submits the space-separated answers one by one.
     void say(const QString& answers)
     {
         std::istringstream all(answers.toStdString());
@@ -65,7 +65,7 @@ private Q_SLOTS:
         QTest::addColumn<QString>("answers");
         QTest::addColumn<QString>("text");
         QTest::addColumn<Verdict>("verdict");
-        QTest::addColumn<int>("points"); // of 40
+        QTest::addColumn<int>("points"); // out of 40
         QTest::newRow("nothing") << ""
                                  << "" << Verdict::Unknown << 0;
         QTest::newRow("a right one") << "x"
@@ -112,7 +112,7 @@ private Q_SLOTS:
         QVERIFY(shown.places.at("w").file.empty());
     }
 
-    /// Who comes back has them all: the lab gives them again.
+    /// On resume, the lab's solution supplies them.
     void aSavedRunHasNoneOfThem()
     {
         say("x u z");

@@ -1,4 +1,4 @@
-// Silences in a file: what is written, which files are refused, and how they come back to an Alertmanager.
+// Tests exporting silences to a file, validating such files, and importing them into an Alertmanager.
 
 #include "base/json.h"
 #include "lab/silence_file.h"
@@ -20,7 +20,8 @@ std::string silenceJson(const std::string& id, const std::string& state)
         "\"value\":\"app\"}],\"startsAt\":\"2026-01-01T00:00:00.000Z\"}";
 }
 
-/// Remembers what it is sent, and knows no silence of old.
+/// A fake silences API that records what is posted. It returns 404 for any silence ID, and 400 if the comment is
+/// "over".
 struct ForgetfulAlertmanager {
     std::vector<json::Value> posted;
 
@@ -83,7 +84,7 @@ private Q_SLOTS:
         QVERIFY2(QString::fromStdString(count.error().message).contains(said), count.error().message.c_str());
     }
 
-    /// As amtool does it: first under the old id, and where nobody knows that, as a new one.
+    /// Like amtool, the import first tries the old ID, and creates a new silence if that is unknown.
     void whoHasForgottenGetsNewOnes()
     {
         ForgetfulAlertmanager alertmanager;

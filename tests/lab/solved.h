@@ -1,6 +1,6 @@
 #pragma once
 
-// What the tests share that play every lab by its own solutions.
+// Helpers for the tests that run every lab with its own solutions.
 
 #include "exercise/snapshot.h"
 #include "support.h"
@@ -9,7 +9,7 @@
 
 namespace halab::test::lab {
 
-/// A row for each lab, in the timing that most people have. In each timing if asked, or with HALAB_LABS=all.
+/// Adds a data row for each lab in the classroom timing, or in every timing if `eachTiming` or HALAB_LABS=all is set.
 inline void labsAndTimings(bool eachTiming = false)
 {
     QTest::addColumn<QString>("lab");
@@ -26,7 +26,8 @@ inline void labsAndTimings(bool eachTiming = false)
     }
 }
 
-/// Solved steps keep their points in it. Null, with a warning, if it cannot be opened.
+/// Opens a simulated session in which automatically solved steps earn points. Logs a warning and returns nullptr on
+/// failure.
 inline std::unique_ptr<halab::lab::Session> openSimulated(
     const QString& lab, const QString& timing, std::uint64_t seed = 0)
 {
@@ -41,7 +42,8 @@ inline std::unique_ptr<halab::lab::Session> openSimulated(
     return session ? std::move(*session) : nullptr;
 }
 
-/// It ends within `limit` of lab time, with all checks passed, all points and no warning.
+/// Solves the lab, and verifies that it finishes within `limit` of lab time with all checks passed, full points and no
+/// warning.
 inline void expectSolvedItPasses(halab::lab::Session& session, Duration limit)
 {
     QVERIFY2(playSolved(session, limit), describe(session).constData());

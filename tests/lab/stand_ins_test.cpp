@@ -1,4 +1,5 @@
-// Words in a lab that stand for what is known only while it runs: the node that has something, and a timing's values.
+// Tests values in a lab that are resolved at run time: the role "holder", a timing's variables, and a node's
+// environment.
 
 #include "exercise/snapshot.h"
 #include "support.h"
@@ -11,7 +12,8 @@ namespace lt = halab::test::lab;
 
 namespace {
 
-/// One of two Alertmanagers, which do not know each other, is told of an alert, and whoever that was is killed.
+/// Returns a lab in which one of two unclustered Alertmanagers receives an alert. That node, the holder, must then be
+/// killed.
 std::string holderLab()
 {
     return R"(halab: 1
@@ -68,7 +70,7 @@ class StandInsTest : public QObject {
     Q_OBJECT
 
 private Q_SLOTS:
-    /// Never the environment of who plays the lab.
+    /// The user's environment must not leak into it.
     void aNodeHasAnEnvironmentOfItsOwn()
     {
         qputenv("HALAB_TEST_OUTSIDE", "secret");
@@ -109,7 +111,7 @@ private Q_SLOTS:
         QCOMPARE(session->snapshot().guide.steps.front().checks.front().text, "It is " + told.toStdString() + ".");
     }
 
-    /// Labs had nodes before the word had a meaning.
+    /// A node name takes precedence over the role, so that existing labs stay valid.
     void aNodeMayBeCalledHolder()
     {
         auto text = lt::smallLab();

@@ -1,4 +1,5 @@
-// The two tables of an attempt at a step: to which phase each outcome leads, and what each restart forgets.
+// Tests the StepAttempt state machine: the phase that each outcome leads to, and the state that each kind of restart
+// retains.
 
 #include "lab/runner/step_attempt.h"
 #include "support.h"
@@ -19,7 +20,7 @@ constexpr std::array phases{"waiting", "running", "doubtful", "failed", "passed"
 constexpr halab::Time anchoredAt{1000s};
 constexpr halab::EventId anchorEvent = 10, lostAt = 20, restartEvent = 30;
 
-/// A minute after the anchor: all nodes run, and a question has been answered.
+/// Fake evidence one minute after the anchor: all nodes are running, and one question has been answered.
 class MinuteLater final : public halab::lab::Evidence {
 public:
     MinuteLater()
@@ -88,7 +89,7 @@ private Q_SLOTS:
     void eachOutcomeInEachPhase_data()
     {
         QTest::addColumn<int>("phase");
-        QTest::addColumn<QString>("after"); // open, doubtful, failed, passed
+        QTest::addColumn<QString>("after"); // phases after the outcomes open, doubtful, failed, passed
         QTest::newRow("waiting") << int(Phase::Waiting) << "waiting doubtful failed passed";
         QTest::newRow("running") << int(Phase::Running) << "running doubtful failed passed";
         QTest::newRow("doubtful") << int(Phase::Doubtful) << "doubtful doubtful failed passed";

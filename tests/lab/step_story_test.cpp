@@ -1,4 +1,5 @@
-// What the story of a step tells, and in which words: situations of two Alertmanagers, played in the simulated world.
+// Tests the blocks and labels of a step's story, using simulated scenarios with two Alertmanagers and the course's
+// labs.
 
 #include "base/rfc3339.h"
 #include "host/vocabulary.h"
@@ -61,7 +62,7 @@ void put(const lt::LabFolder& folder, const char* name, const char* text)
     file.write(text);
 }
 
-/// The lab in its first step, and what its story says.
+/// Runs the test lab in its first step and builds its story.
 class Told {
 public:
     Told()
@@ -99,6 +100,7 @@ public:
         QVERIFY2(session->world().runUntil(hasCome, 1min), kind);
     }
     void act(const char* fault, const char* node) { QVERIFY(lt::act(*session, fault, node).has_value()); }
+    /// Cuts or heals the link between the two Alertmanagers.
     void link(bool isCut)
     {
         const halab::lab::LabCommand command{.fault = isCut ? "partition" : "heal", .node = "am-1", .other = "am-2"};
@@ -117,7 +119,8 @@ public:
         session->request("am-1", request, 5s, [](const auto& answer) { QVERIFY(answer && answer->status == 200); });
     }
 
-    /// "am-2: group waits 2 s | notifies pager", a line for each row that has more than ticks.
+    /// Formats the story with one line per row, such as "am-2: group waits 2 s | notifies pager". Tick marks are
+    /// omitted.
     QString text() const
     {
         QStringList lines;
@@ -146,10 +149,11 @@ private:
     }
 
     lt::LabFolder m_folder;
+    /// The (kind, node) pairs of the events since runUntilEvent() was last called.
     std::set<std::pair<std::string, std::string>> m_last;
 };
 
-/// An exercise that is played by its own solutions, with its story and what the trace says of the same things.
+/// An exercise that has been run with its own solutions, with its story and its notification and flush events.
 class Played {
 public:
     Played(const QString& folder, const QString& timing)
@@ -176,7 +180,7 @@ public:
         return blocksOf({.from = m_session->startedAt(), .to = m_session->world().now()}, m_session->world().now());
     }
 
-    /// What the time axis of a step holds when the step has passed.
+    /// Returns the blocks on a step's time axis at the moment when the step passed.
     std::vector<StoryBlock> of(const std::string& id) const
     {
         const auto step = std::ranges::find(reader.steps(), id, &StoryReader::Step::id);
@@ -379,10 +383,10 @@ private Q_SLOTS:
         Told told;
         play(told);
         const auto text = told.text();
-        QVERIFY2(text == story, qPrintable(text)); // QCOMPARE would cut it short
+        QVERIFY2(text == story, qPrintable(text)); // QCOMPARE would truncate the text
     }
 
-    /// At position 0 it has no turn to wait for.
+    /// The sender is at position 0, so it has no peer wait.
     void whoTriesAgainDoesNotWaitForItsTurn()
     {
         using enum StoryBlock::Kind;
@@ -418,7 +422,8 @@ private Q_SLOTS:
 
     void marksAgreeWithTheTrace_data() { lt::labsAndTimings(); }
 
-    /// Each notification and each flush has one mark, in the row of its node and at its time. So has nothing else.
+    /// Each notification and flush has exactly one mark, in its node's row and at its time, and each such mark has an
+    /// event.
     void marksAgreeWithTheTrace()
     {
         using enum StoryBlock::Kind;
@@ -446,7 +451,7 @@ private Q_SLOTS:
     {
         QTest::addColumn<QString>("lab");
         QTest::addColumn<QString>("step");
-        QTest::addColumn<QStringList>("texts"); // each begins another block
+        QTest::addColumn<QStringList>("texts"); // each must be the prefix of a different block's text
         const auto row = [](const char* lab, const char* step, const char* texts) {
             QTest::addRow("%s, %s", lab, step)
                 << QString::fromLatin1(lab) << QString::fromLatin1(step) << QString::fromUtf8(texts).split(u'|');
@@ -502,7 +507,7 @@ private Q_SLOTS:
         QCOMPARE(reader.blocks().back().text, std::string("group waits 12 s"));
     }
 
-    /// An app that answers at one port is not down because another one is silent.
+    /// The app is not labelled as down while another of its ports responds.
     void aSilentPortIsNamed()
     {
         StoryReader reader;

@@ -1,4 +1,5 @@
-// A step begins when it is shown, and what the guide has said goes when it no longer holds.
+// Tests that a timed step starts only once it is shown, and that the guide withdraws or updates a message that no
+// longer holds.
 
 #include "host/vocabulary.h"
 #include "lab/solved.h"
@@ -11,7 +12,7 @@ namespace lt = halab::test::lab;
 class StillTrueTest : public QObject {
     Q_OBJECT
 
-    /// The small lab with a third step that has this check, between its two.
+    /// Returns the YAML of smallLab() with an extra step, containing `check`, between its two steps.
     static std::string withCheck(const std::string& check)
     {
         return lt::with(lt::smallLab(), "  - id: ask\n",
@@ -35,6 +36,7 @@ class StillTrueTest : public QObject {
         return lt::openSimulated(QString::fromStdString(lt::sourceFolder() + "/labs/" + lab), "classroom");
     }
 
+    /// Applies `fault` to `node`, then runs for `runTime` or until the lab pauses.
     static void act(halab::lab::Session& session, const char* fault, const char* node, halab::Duration then)
     {
         QVERIFY(lt::act(session, fault, node));
@@ -77,8 +79,9 @@ private Q_SLOTS:
 
     static void noOrderAndNoTimeIsToldWrongly_data() { lt::labsAndTimings(); }
 
-    /// A pause at the start of a step would give its order while the step before is still shown. And the guide says of
-    /// a window below ten minutes that it takes so long, so a limit for the student must not be one.
+    /// A pause at the start of a step would show its instruction while the previous step is still on screen. The guide
+    /// presents a check window under ten minutes as the time that the check takes, so a deadline for the student must
+    /// be at least ten minutes.
     static void noOrderAndNoTimeIsToldWrongly()
     {
         QFETCH(const QString, lab);
@@ -110,7 +113,7 @@ private Q_SLOTS:
         QCOMPARE(session->snapshot().guide.steps.at(1).commands, std::vector<std::string>{"Sent a test alert."});
     }
 
-    /// “A little more than two intervals. Three leave a margin.”
+    /// Verifies the exercise's claim about the longest gap: “A little more than two intervals. Three leave a margin.”
     static void theGapOfTheHeartbeatIsAsTheExerciseSays()
     {
         constexpr auto interval = 4s;
@@ -120,7 +123,7 @@ private Q_SLOTS:
             QVERIFY(session && lt::goTo(*session, "count"));
             auto& world = session->world();
             world.runUntil([] { return false; }, interval + phase);
-            QVERIFY(lt::act(*session, "reload", "alertmanager-2")); // its flushes are now so much later
+            QVERIFY(lt::act(*session, "reload", "alertmanager-2")); // shifts its flushes by `phase`
             std::vector<halab::Time> beats;
             const auto heard = world.trace().subscribe(
                 [&](const halab::Event& event) { beats.push_back(event.at); }, halab::kind::notificationReceived);

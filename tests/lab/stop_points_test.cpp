@@ -1,5 +1,5 @@
-// Time stands still by itself: at the next event, when something happens that was waited for, and where a lab has
-// placed a pause. In both worlds at the very event.
+// Tests automatic pauses: at the next event, at an awaited event, and at pauses that a lab defines. The simulated and
+// loopback runtimes must both pause exactly at the event.
 
 #include "host/vocabulary.h"
 #include "lab/live/stop_points.h"
@@ -16,12 +16,12 @@ using namespace std::chrono_literals;
 class StopPointsTest : public QObject {
     Q_OBJECT
 
-    static constexpr double quick = 5; ///< the speed where an alert has to fire first
+    static constexpr double quick = 5; ///< Speed factor for tests that must wait for an alert to fire.
 
-    /// A lab on one of the runtimes, with its trace.
+    /// A lab session on the given runtime that records its trace events.
     struct Play {
         std::vector<Event> events;
-        halab::EventId heardStanding = 0; ///< the first event that was heard while time stood still
+        halab::EventId heardStanding = 0; ///< 0 until an event is received while the lab is paused.
         std::unique_ptr<halab::lab::Session> session;
 
         Play(const std::string& folder, const char* runtime, bool labPauses = false)
@@ -46,7 +46,7 @@ class StopPointsTest : public QObject {
         }
         bool until(const std::function<bool()>& done) { return session->world().runUntil(done, 60s); }
         bool standsStill() const { return session->world().speed() <= 0; }
-        /// Runs until time stands still; the event at which it does.
+        /// Runs until the lab pauses. Returns the event that caused the pause, or an empty event if there is none.
         Event next(RunUntil what)
         {
             session->run(1, what);
@@ -80,7 +80,7 @@ class StopPointsTest : public QObject {
 private Q_SLOTS:
     void theNextEvent_data() { eachRuntime(); }
 
-    /// A silence is made, and then it leaves.
+    /// Pauses first when a silence is created, then when it is gossiped.
     void theNextEvent()
     {
         QFETCH(QString, runtime);
@@ -142,14 +142,14 @@ private Q_SLOTS:
         (void)lab.world().runUntil([&] { return lab.world().speed() <= 0; }, 60s);
         QCOMPARE(QString::fromStdString(last), kind);
         QCOMPARE(lab.snapshot().pause.number, std::uint64_t{1});
-        lab.run(quick, RunUntil::Nothing); // and nothing is waited for any more
+        lab.run(quick, RunUntil::Nothing); // clears the stop condition
         (void)lab.world().runUntil([] { return false; }, 3s);
         QCOMPARE(lab.world().speed(), quick);
     }
 
     void theExercisesSentences_data() { eachRuntime(); }
 
-    /// What a presenter goes through: time stands still wherever the exercise has something to say.
+    /// A presenter steps through an exercise this way: the lab pauses at every event that has a narration.
     void theExercisesSentences()
     {
         QFETCH(QString, runtime);
@@ -175,7 +175,7 @@ private Q_SLOTS:
 
     void whatALessonStopsAt_data() { eachRuntime(); }
 
-    /// Where a step ends, and before the lab answers a question. Neither has words of its own.
+    /// The lab pauses when a step ends and before it answers a question. Neither pause has a text.
     void whatALessonStopsAt()
     {
         QFETCH(QString, runtime);
@@ -198,6 +198,7 @@ private Q_SLOTS:
         QVERIFY(play.until([&] { return play.session->runner().isFinished(); }));
     }
 
+    /// Returns the YAML of smallLab() with a pause that triggers when the node "hook" stops.
     static std::string withPause()
     {
         return lt::with(lt::smallLab(), "    hints:\n",
@@ -248,7 +249,8 @@ private Q_SLOTS:
         QCOMPARE(pause.number, std::uint64_t{1});
     }
 
-    /// Who goes on too early gets another chance at the next such moment, and not a moment later.
+    /// A student who continues too early gets another pause at the next matching event, unless that event follows
+    /// immediately.
     void aPauseComesAgainUntilTheStepHasBegun()
     {
         const lt::LabFolder folder(

@@ -1,5 +1,5 @@
-// The store of a lab, by its flags and its API. The expected values are worked out by hand from the rules that
-// replica_election.h and tsdb/replicas.h name.
+// Tests the lab's remote-write store through its flags and HTTP API. The expected values are derived from the rules
+// documented in replica_election.h and tsdb/replicas.h.
 
 #include "host/vocabulary.h"
 #include "lab/student.h"
@@ -22,12 +22,14 @@ class StoreTest : public QObject {
         return out;
     }
 
+    /// Writes `samples` to the metric "m" as `replica`. Returns the HTTP status code.
     static int writeAs(Store& store, const char* label, const std::string& replica, const Samples& samples)
     {
         return store.write(halab::test::wire::series({{"__name__", "m"}, {label, replica}, {"cluster", "c"}}, samples));
     }
 
-    /// A counter that grows by 10 a second, scraped every 2 s until `to`, by a clock that is `ahead`.
+    /// Returns the samples of a counter that grows by 10 per second and is scraped every 2 s. `from` and `to` are
+    /// seconds after `startMs`. The scraper's clock is `skewSeconds` ahead.
     static Samples counted(std::int64_t zero, std::int64_t from, std::int64_t to, std::int64_t ahead)
     {
         Samples out;
@@ -40,7 +42,8 @@ private Q_SLOTS:
     void elections_data()
     {
         QTest::addColumn<QString>("flags");
-        // A character for each 5 s, in the middle of which a replica sends: + accepted, - answered with 202.
+        // Each character is a 5 s slot, in the middle of which the replica sends: '+' is accepted, '-' gets status 202,
+        // and a space sends nothing.
         QTest::addColumn<QString>("a");
         QTest::addColumn<QString>("b");
         const auto row = [](const char* name, const char* flags, const char* a, const char* b) {
@@ -82,7 +85,7 @@ private Q_SLOTS:
         }
         QCOMPARE(ofA + u'|' + ofB, a + u'|' + b);
         QCOMPARE(std::ssize(elections), b.contains(u'+') ? 2 : 1);
-        if (b.contains(u'+')) // the time that the student reads is the real one
+        if (b.contains(u'+')) // the event must report how long replica a was really silent
             QCOMPARE(qRound(QString::fromStdString(elections.back().fieldText("silence")).toDouble()),
                 5 * (b.indexOf(u'+') - a.lastIndexOf(u'+')));
     }
@@ -133,7 +136,7 @@ private Q_SLOTS:
         QCOMPARE(store.query("resets(m[1m])", zero + 5000).at(0)["value"].at(1).text(), "1");
     }
 
-    /// Of the first query, where a check has several.
+    /// A check with several queries reports the result of the first.
     void aCheckTellsTheResultOfItsQuery()
     {
         namespace lt = halab::test::lab;

@@ -1,6 +1,7 @@
 #pragma once
 
-// A run whose steps begin again and are solved as the window does it, and somebody who does the wrong things in it.
+// Test helpers that act as a student: StudentRun restarts and solves steps as the GUI does, and MistakeGenerator
+// performs random wrong actions in such a run.
 
 #include "exercise/question.h"
 #include "host/random.h"
@@ -15,7 +16,7 @@ namespace halab::test::lab {
 
 namespace journal = halab::lab::journal;
 
-/// What makes a silence of an Alertmanager. `alert`: a regular expression.
+/// Returns an Alertmanager API request that silences alerts whose name matches `alertNameRegex`.
 inline http::Request silenceOf(const std::string& alert)
 {
     http::Request request;
@@ -28,7 +29,8 @@ inline http::Request silenceOf(const std::string& alert)
     return request;
 }
 
-/// "{{victim}}", "stopped", "alertmanager-1": the node or value that an action means.
+/// Resolves a role ("stopped"), value or variable ("{{victim}}") that an action refers to. Other text, such as
+/// "alertmanager-1", is returned as it is.
 inline std::string meant(const halab::lab::Session& session, std::string text)
 {
     if (text.starts_with("{{") && text.ends_with("}}"))
@@ -42,7 +44,7 @@ inline std::string meant(const halab::lab::Session& session, std::string text)
     return value.empty() ? text : value;
 }
 
-/// Lets the lab solve all steps before this one.
+/// Solves all steps before the one with the ID `step`. Returns false if it is not reached within an hour of lab time.
 inline bool goTo(halab::lab::Session& session, const std::string& step)
 {
     const auto& runner = session.runner();
@@ -61,6 +63,7 @@ inline bool goTo(halab::lab::Session& session, const std::string& step)
     return session.world().runUntil(isThere, std::chrono::hours{1});
 }
 
+/// A journaled lab session that is driven through a LessonController, as in the GUI.
 class Run : private halab::lab::Pilot::Listener {
 public:
     explicit Run(const halab::lab::SessionOptions& options)
@@ -83,7 +86,7 @@ public:
         (void)pass([] { return false; }, time);
     }
 
-    /// The current step begins again; on real time this waits until it does. Why it could not, else empty.
+    /// Restarts the current step and waits until it is ready. Returns an error message, or an empty string on success.
     std::string again(journal::Beginning beginning = journal::Beginning::AsItWas)
     {
         m_pilot.beginStepAgain(beginning);
@@ -93,14 +96,15 @@ public:
         return isBack ? std::string() : "the step did not begin again: " + m_run->solveError();
     }
 
-    /// The button “Try this step again”.
+    /// Restarts the step as the “Try this step again” button does. Returns an error message, or an empty string.
     std::string tryAgain() { return again(halab::lab::passableBeginning(*m_run)); }
 
-    /// The right commands, from wherever the step is now. Whether it has passed.
+    /// Runs the step's solution from the current state, without a restart. Returns true if the step passes.
     bool doItRight() const
     {
         const int asked = step();
-        (void)pass([&] { return !m_run->isSolving(); }, std::chrono::minutes{10}); // still with the step before
+        // the previous step's solution may still be running
+        (void)pass([&] { return !m_run->isSolving(); }, std::chrono::minutes{10});
         if (step() != asked)
             return true;
         (void)m_run->solveStep();
@@ -108,12 +112,13 @@ public:
             return !m_run->isSolving() && (!m_run->solveError().empty() || m_run->runner().hasFailed());
         };
         const bool isShort = spec().rounds.empty() && !spec().challenge;
-        const auto limit = isShort ? std::chrono::minutes{1} : std::chrono::minutes{5}; // in a classroom
+        const auto limit = isShort ? std::chrono::minutes{1} : std::chrono::minutes{5}; // with classroom timing
         (void)pass([&] { return step() != asked || hasFailed(); }, limit);
         return step() != asked;
     }
 
-    /// Has the lab do the current step. Why it could not, else empty.
+    /// Has the controller solve the current step, restarting it if necessary. Returns an error message, or an empty
+    /// string on success.
     std::string solve()
     {
         const int solved = step();
@@ -129,7 +134,7 @@ public:
         }
         return "the solution has no end";
     }
-    /// How often the step had to begin again for the last solution.
+    /// Returns how often the last solve() had to restart the step.
     int repeats() const { return m_repeats; }
 
 private:
@@ -144,12 +149,13 @@ private:
 
     double m_speed;
     halab::lab::Pilot m_pilot;
-    journal::JournaledSession* m_run = nullptr; ///< the Pilot's
+    journal::JournaledSession* m_run = nullptr; ///< Owned by m_controller.
     std::string m_declined;
     int m_repeats = 0;
 };
 
-/// Does what the step does not ask for, and says what. Now and then it is the right thing all the same.
+/// Performs random student actions regardless of what the step asks for, so one may be right by chance. Each action
+/// returns a description for failure messages.
 class Mischief {
 public:
     explicit Mischief(std::uint64_t seed)
@@ -157,7 +163,7 @@ public:
     {
     }
 
-    /// Up to four commands, with time between them.
+    /// Performs up to four random actions with waits between them, and returns their description.
     std::string act(const Run& run)
     {
         std::string story;
@@ -214,7 +220,7 @@ private:
             told(run->perform({.fault = "partition", .node = one, .other = other}, halab::lab::Actor::Student));
     }
 
-    /// A value that the exercise does not ask for, or nonsense, and then it is read.
+    /// Writes an unrequested value, invalid YAML or empty content to a random file of a node, then reloads the node.
     std::string edit(const Run& run)
     {
         const auto& node = any(run->exercise().nodes);

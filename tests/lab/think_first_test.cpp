@@ -1,5 +1,5 @@
-// A student predicts, and then sees. No title tells the result before it has happened, and the check that shows the
-// result has a sentence about it.
+// Tests that students can predict a result before they see it: no title reveals the result, and the check that shows it
+// has a pass message.
 
 #include "exercise/question.h"
 #include "lab/support.h"
@@ -11,7 +11,7 @@ namespace lt = halab::test::lab;
 
 namespace think_first_detail {
 
-/// Whether a title says how many notifications or alerts there are, or of which sort.
+/// Returns true if `title` states how many notifications or alerts there are, or of which kind.
 bool tellsResult(const std::string& title)
 {
     static const QRegularExpression result(
@@ -22,7 +22,7 @@ bool tellsResult(const std::string& title)
     return QString::fromStdString(title).contains(result);
 }
 
-/// The checks that show what a student has predicted.
+/// Returns the checks that show the actual outcome of a prediction.
 std::vector<const halab::lab::Check*> resultsOf(const halab::lab::Exercise& exercise)
 {
     std::vector<const halab::lab::Check*> out;
@@ -68,7 +68,7 @@ private Q_SLOTS:
         QTest::addColumn<QString>("lab");
         const auto machine = halab::makeMachineHost();
         for (const auto& lab : halab::lab::listExercises(machine->host().disk(), lt::sourceFolder() + "/labs"))
-            if (!lab.isChallenge) // its title is its goal
+            if (!lab.isChallenge) // a challenge's title states its goal
                 QTest::newRow(lab.id.c_str()) << QString::fromStdString(lab.folder);
     }
 

@@ -1,7 +1,7 @@
 #pragma once
 
-// Plain facts about a run, read from its events and from the text of its lab.yaml. It shares no code with the checks,
-// the cards or engine/explain, so that a test can hold what they say against it.
+// Derives facts about a run from its events and its lab.yaml. It shares no code with the checks, the cards or
+// engine/explain, so tests can use it as an independent oracle for their messages.
 
 #include "base/yaml.h"
 #include "host/trace.h"
@@ -19,6 +19,7 @@ class TraceReader {
 public:
     using Test = std::function<bool(const Event&)>;
 
+    /// Records `event`, unless it is a log line, a successful scrape or a gossip event.
     void add(const Event& event)
     {
         if (event.kind != kind::log && event.kind != kind::scrapeOk && !event.kind.starts_with("gossip."))
@@ -26,7 +27,8 @@ public:
     }
     const std::vector<Event>& events() const { return m_events; }
 
-    /// Of these kinds, at a node or anywhere.
+    /// Returns the last event of one of `kinds` that satisfies `predicate`, or nullptr. An empty `node` matches any
+    /// node.
     const Event* last(
         const std::set<std::string_view>& kinds, const std::string& node = {}, const Test& test = {}) const
     {
@@ -54,13 +56,14 @@ public:
                         kind::nodeResumed, kind::nodeFailed},
             node);
     }
-    /// running, stopping, stopped, killed, paused or failed.
+    /// Returns "running", "stopping", "stopped", "killed", "paused" or "failed".
     std::string stateOf(const std::string& node) const
     {
         const auto* event = lifeOf(node);
         const auto word = event ? event->kind.substr(event->kind.find('.') + 1) : std::string("stopped");
         return word == "started" || word == "resumed" ? "running" : word;
     }
+    /// Returns the ID of the node's latest start event, or 0 if it never started.
     EventId startOf(const std::string& node) const
     {
         const auto* start = last({kind::nodeStarted}, node);
@@ -73,7 +76,8 @@ public:
         });
         return change && change->fieldText("state") == "cut";
     }
-    /// Things of a node, by the field `key`, whose last event since its start is of the kind `on`.
+    /// Counts the distinct values of the field `key` that had an `onKind` event since `node` last started, and no
+    /// `offKind` event afterwards.
     int countOn(const std::string& node, const char* key, std::string_view on, std::string_view off) const
     {
         std::set<std::string> out;
@@ -86,7 +90,8 @@ public:
         }
         return int(out.size());
     }
-    /// Whether the sender of `again` had been sent an entry about the group of `first` when it began to notify.
+    /// Returns true if the sender of `duplicate` had merged a notification log entry for the group of `first` before it
+    /// began to notify.
     bool hadEntry(const Event& first, const Event& again) const
     {
         const auto isOfGroup = has("group", first.fieldText("group"));
@@ -99,7 +104,8 @@ public:
         });
     }
 
-    /// What `notification:` of a check asks for, since an event. `meant` says what a name stands for.
+    /// Returns the notifications received from event `since` on that match `filter`, the `notification:` mapping of a
+    /// check. `resolve` expands roles and variables.
     std::vector<const Event*> notifications(
         const yaml::Node& wanted, EventId since, const std::function<std::string(const std::string&)>& meant) const
     {

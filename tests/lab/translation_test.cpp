@@ -1,4 +1,4 @@
-// A lab in another language: what a reader sees is translated, and what the lab goes by stays as it is written.
+// Tests translated labs: displayed text is translated, while the IDs and answers that the lab evaluates stay unchanged.
 
 #include "base/words.h"
 #include "lab/loading/translation_check.h"
@@ -16,6 +16,7 @@ using halab::lab::Translation;
 class TranslationTest : public QObject {
     Q_OBJECT
 
+    /// A temporary folder that holds a lab.yaml and its translations.
     struct Folder {
         explicit Folder(const std::string& lab) { write("lab.yaml", lab); }
         void write(const char* name, const std::string& text) const
@@ -31,6 +32,7 @@ class TranslationTest : public QObject {
         const halab::Disk& disk = machine->host().disk();
     };
 
+    /// Returns a German translation file with the given YAML list of {en, de} entries.
     static std::string pairs(const std::string& list) { return "language: de\nmade_by: model\ntexts:\n" + list; }
 
 private Q_SLOTS:
@@ -51,10 +53,10 @@ private Q_SLOTS:
         QCOMPARE(exercise->shown(exercise->title), std::string("Ein kleines Labor"));
         QCOMPARE(exercise->shown(exercise->steps.front().text),
             std::string("Halte den Haken an, und zwar in {{patience}}."));
-        QCOMPARE(exercise->shown(exercise->steps.front().title), std::string("Stop it")); // nobody has translated it
+        QCOMPARE(exercise->shown(exercise->steps.front().title), std::string("Stop it")); // its translation is empty
     }
 
-    /// The program's language decides. What is answered is the choice as the file has it.
+    /// The application language selects the translation. An answer is stored as the untranslated choice.
     void aRunIsReadAndAnsweredInIt()
     {
         const Folder folder(lt::smallLab());
@@ -68,7 +70,7 @@ private Q_SLOTS:
         QVERIFY(session.has_value());
         QVERIFY(lt::playSolved(**session, 5min));
         const auto guide = (*session)->snapshot().guide;
-        QVERIFY(!guide.translation.empty()); // who made it
+        QVERIFY(!guide.translation.empty()); // credits the translator
         const auto& check = guide.steps.back().checks.front();
         const auto& question = check.questions.front();
         QCOMPARE(question.ask, std::string("Was war?"));
@@ -77,7 +79,7 @@ private Q_SLOTS:
         QCOMPARE(question.shown("it sang"), std::string("it sang"));
         QCOMPARE(check.text, std::string("Genau."));
         QCOMPARE(check.verdict, halab::lab::Verdict::Pass);
-        // So it is in its recording.
+        // The recording is translated too.
         const auto recording = halab::lab::readRecording((*session)->recording({}).value_or(""));
         QVERIFY2(recording.has_value(), recording ? "" : recording.error().toString().c_str());
         const auto account = halab::lab::accountOf(*recording);
@@ -114,7 +116,7 @@ private Q_SLOTS:
         QCOMPARE(exercise->shown("Stop it"), std::string("Stop it"));
     }
 
-    /// In the pool of a variable they look like texts.
+    /// In a variable's pool of values, choice IDs look like translatable text.
     void idsOfChoicesAreNotTranslated()
     {
         const auto machine = halab::makeMachineHost();
@@ -139,7 +141,7 @@ private Q_SLOTS:
             texts.push_back(one.text);
         for (const char* wanted : {"A small lab", "ten seconds", "two seconds", "the hook runs", "Stop it"})
             QVERIFY2(std::ranges::find(texts, wanted) != texts.end(), wanted);
-        // What is printed is a translation, if an empty one.
+        // The printed template is a valid translation file with empty entries.
         folder.write("lab.de.yaml", halab::lab::asPairs(missing, "de", true));
         const auto read = halab::lab::loadTranslation(folder.disk, folder.path() + "/lab.yaml", "de");
         QVERIFY2(read.has_value(), read ? "" : read.error().toString().c_str());
@@ -151,7 +153,7 @@ private Q_SLOTS:
     {
         QTest::addColumn<QString>("source");
         QTest::addColumn<QString>("text");
-        QTest::addColumn<QString>("rule"); // empty: nothing to say
+        QTest::addColumn<QString>("rule"); // empty if no warning is expected
         const auto row = [](const char* source, const char* text, const char* rule) {
             QTest::newRow(text) << QString::fromUtf8(source) << QString::fromUtf8(text) << QString::fromLatin1(rule);
         };

@@ -1,5 +1,5 @@
-// Every exercise with random mistakes: each count, time, node and cause that cards, guide and “Why?” show agrees with
-// the trace (fact_check.h). HALAB_SEEDS=5 plays so many seeds, HALAB_SEED begins with another.
+// Runs every exercise with random mistakes, and verifies each count, time, node and cause in the cards, the guide and
+// “Why?” against the trace (see fact_check.h). HALAB_SEEDS sets the number of seeds and HALAB_SEED the first one.
 
 #include "any_way.h"
 #include "base/text.h"
@@ -14,7 +14,8 @@ using halab::lab::Actor;
 using halab::lab::LabCommand;
 using std::chrono::seconds;
 
-/// Makes mistakes, does the step on top of them, and often puts them right afterwards. A step that fails is skipped.
+/// Simulates a student who makes mistakes, attempts the step anyway, and often undoes the mistakes afterwards. Failed
+/// steps are skipped.
 class CarelessStudent {
 public:
     CarelessStudent(const std::string& folder, int seed, lt::FactCheck::Tally& tally)
@@ -27,7 +28,7 @@ public:
               .listener = [this](const halab::Event& event) { hear(event); }})))
         , m_check(*m_session, m_trace, tally)
     {
-        // A listener hears no secrets.
+        // The session listener receives redacted events, so subscribe to the trace directly.
         m_subscription =
             m_session->world().trace().subscribe([this](const halab::Event& event) { m_trace.add(event); });
     }
@@ -35,7 +36,7 @@ public:
     CarelessStudent(const CarelessStudent&) = delete;
     CarelessStudent& operator=(const CarelessStudent&) = delete;
 
-    /// `odds`: one step in so many has mistakes; 0 = none has.
+    /// Plays the whole exercise. On average one step in `odds` has mistakes; 0 disables mistakes.
     void play(std::uint64_t odds)
     {
         const auto& runner = m_session->runner();
@@ -66,6 +67,7 @@ public:
         m_check.why();
     }
 
+    /// Returns the statements that contradict the trace, followed by the action log. Empty if there are none.
     std::string objections() const
     {
         return m_check.objections().empty() ? "" : halab::joined(m_check.objections(), "\n") + m_story;
@@ -79,6 +81,7 @@ private:
             m_trace.add(event);
     }
 
+    /// Runs for `duration` or until `done`, and periodically verifies the displayed text against the trace.
     void watch(
         seconds time, const std::function<bool()>& done = [] { return false; })
     {
@@ -89,7 +92,8 @@ private:
         m_check.look();
     }
 
-    /// A prediction is the student's own, or nobody would answer it.
+    /// Solves the current step. Predictions are answered as the student, because the guide gives feedback only on the
+    /// student's own.
     void doStep()
     {
         const auto& step = *m_session->runner().step();
@@ -197,7 +201,7 @@ private Q_SLOTS:
         }
     }
 
-    /// In the step that shows the truth, and with a reason.
+    /// The step that shows the actual outcome must also give a reason for it.
     void eachPredictionIsAnswered()
     {
         QFETCH(const QString, lab);
@@ -219,13 +223,13 @@ private Q_SLOTS:
         QCOMPARE(halab::joined(answered), halab::joined(asked));
     }
 
-    /// A pattern that no sentence fits any more would check nothing.
+    /// Verifies that every category of statement was seen, because a pattern that no longer matches checks nothing.
     void cleanupTestCase()
     {
         for (const auto& [sort, count] : m_tally)
             qInfo("%6d %s", count, sort.c_str());
         if (QCoreApplication::arguments().size() > 2)
-            return; // somebody has chosen rows
+            return; // only selected rows were run
         for (const auto* sort :
             {"card: count", "card: time", "card: cause", "card: wait", "guide: count", "guide: time", "guide: node",
                 "guide: cause", "guide: sum", "prediction", "prediction: cause", "why: cause", "why: time"})

@@ -1,4 +1,4 @@
-// A slider's values and a “What if”, each played in a simulated lab of its own.
+// Tests slider values and “What if” variations, each of which runs in its own simulated lab.
 
 #include "host/vocabulary.h"
 #include "lab/pilot/variation_run.h"
@@ -23,7 +23,7 @@ class VariationTest : public QObject {
         return (*run)->take();
     }
 
-    /// "2 in 3": so many notifications, and whole seconds from the first to the last.
+    /// Returns the number of notifications and the whole seconds from the first to the last, such as "2 in 3".
     static QString arrivals(const halab::lab::PlayedVariation& played)
     {
         std::vector<halab::Time> times;

@@ -1,5 +1,5 @@
-// A student who goes a wrong way is told so, in words that fit that way. The labs are found in labs/; the commands are
-// a table.
+// Tests that a student's mistake gets feedback specific to that mistake. Wrong answers come from the labs in labs/, and
+// wrong commands from a table in this file.
 
 #include "exercise/question.h"
 #include "student.h"
@@ -16,7 +16,7 @@ namespace lt = halab::test::lab;
 class WrongWaysTest : public QObject {
     Q_OBJECT
 
-    std::vector<std::string> m_labs; ///< folders
+    std::vector<std::string> m_labs;
 
     static std::unique_ptr<Session> open(const std::string& folder)
     {
@@ -27,7 +27,7 @@ class WrongWaysTest : public QObject {
         return session ? std::move(*session) : nullptr;
     }
 
-    /// Also where a {{variable}} says what is right.
+    /// Returns true if `choice` is a correct answer, including one that is given as a {{variable}}.
     static bool isRight(Session& session, const halab::lab::Question& question, const std::string& choice)
     {
         return std::ranges::any_of(question.right, [&](const std::string& one) {
@@ -38,7 +38,7 @@ class WrongWaysTest : public QObject {
         });
     }
 
-    /// Has the lab do all steps before this one.
+    /// Solves all steps before the index `step`. Returns false on timeout.
     static bool reaches(Session& session, int step)
     {
         const auto& runner = session.runner();
@@ -55,7 +55,7 @@ class WrongWaysTest : public QObject {
             60min);
     }
 
-    /// "set NODE FILE PATH VALUE" and "flag NODE NAME=VALUE" write what a node is given; a value may have spaces.
+    /// Parses the arguments of "set NODE FILE PATH VALUE" into a config.set command. VALUE may contain spaces.
     static halab::lab::LabCommand writing(std::istringstream& words)
     {
         halab::lab::LabCommand command{.fault = "config.set", .node = {}, .other = {}};
@@ -63,6 +63,7 @@ class WrongWaysTest : public QObject {
         std::getline(words, command.text);
         return command;
     }
+    /// Returns an args.set command for `flag`, which has the form NAME=VALUE.
     static halab::lab::LabCommand flagging(const std::string& node, const std::string& flag)
     {
         halab::lab::LabCommand command{.fault = "args.set", .node = node, .other = {}};
@@ -70,7 +71,8 @@ class WrongWaysTest : public QObject {
         return command;
     }
 
-    /// "stop app-1; wait 10; partition a b; play": what a student does.
+    /// Performs a script such as "stop app-1; wait 10; partition a b; play" as the student. Returns the first error, or
+    /// an empty string.
     static std::string act(Session& session, const std::string& commands)
     {
         std::istringstream all(commands);
@@ -117,7 +119,8 @@ private Q_SLOTS:
     }
 
     void eachWrongAnswerIsTold_data() { labs(); }
-    /// In each lab at least three ways are wrong and have a message: answers here, commands in the feedback of checks.
+    /// Each lab must also have at least three distinct messages for mistakes, counting wrong answers and the feedback
+    /// of checks.
     void eachWrongAnswerIsTold()
     {
         QFETCH(QString, lab);
@@ -141,7 +144,7 @@ private Q_SLOTS:
                 for (const auto& [choice, say] : question->wrong) {
                     messages.insert(say);
                     if (isRight(*session, *question, choice))
-                        continue; // by this seed
+                        continue; // correct with this seed
                     session->answer(question->id, choice);
                     const auto* judge = session->runner().judge(check.id);
                     QVERIFY2(judge->verdict() == Verdict::Fail, (check.id + ": " + choice).c_str());
@@ -154,9 +157,9 @@ private Q_SLOTS:
 
     void whatNoStepAsksForIsNamed_data()
     {
-        QTest::addColumn<QString>("step"); ///< of split-brain
+        QTest::addColumn<QString>("step"); ///< A step ID of the split-brain lab.
         QTest::addColumn<QString>("commands");
-        QTest::addColumn<QString>("told"); ///< each with its cure
+        QTest::addColumn<QString>("told"); ///< The expected messages, each with its repair in parentheses.
         const auto row = [](const char* step, const char* commands, const char* told) {
             QTest::addRow("%s: %s", step, commands) << QString(step) << QString(commands) << QString(told);
         };
@@ -167,7 +170,7 @@ private Q_SLOTS:
             "The link between alertmanager-1 and webhook is cut, but this step does not ask for that. (heal)");
         row("predict", "partition webhook alertmanager-1; heal alertmanager-1 webhook", "");
         row("predict", "stop app-2; wait 1; start app-2", "");
-        row("predict", "partition alertmanager-2 alertmanager-1; kill app-1", ""); // a step ahead
+        row("predict", "partition alertmanager-2 alertmanager-1; kill app-1", ""); // the next step asks for this
         row("predict", "restart app-1; wait 1", "");
         row("cut", "restart app-1; wait 1",
             "app-1 is running again, so the stop does not count. Stop it and leave it stopped. ()");

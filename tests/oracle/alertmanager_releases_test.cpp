@@ -1,5 +1,5 @@
-// A real Alertmanager of one release and ours that answers as it: the same answers, metrics and rhythm. Which release,
-// HALAB_LIKE says; ctest runs this class for each.
+// Compares API responses, metrics and notification timing between a real Alertmanager and ours emulating the same
+// release. HALAB_LIKE selects the release; ctest runs this class once for each.
 
 #include "oracle/processes.h"
 #include "support/real_time.h"
@@ -33,7 +33,7 @@ time_intervals: [{name: always, time_intervals: [{months: ['1:12']}]}]
 inhibit_rules: [{source_matchers: [sev=crit], target_matchers: [sev=warn], equal: [cluster]}]
 )";
 
-/// Times of today, ids and places have names.
+/// Replaces timestamps with "TIME" and UUIDs with "ID".
 QByteArray normalised(const QByteArray& text)
 {
     static const QRegularExpression time("\\d{4}-\\d\\d-\\d\\dT\\d\\d:\\d\\d:\\d\\d[.\\d]*Z"),
@@ -41,9 +41,11 @@ QByteArray normalised(const QByteArray& text)
     return QString::fromUtf8(text).replace(time, "TIME").replace(id, "ID").toUtf8();
 }
 
-/// With ` for ", because moc reads no raw strings with odd quotes.
+/// Replaces backticks with double quotes. Raw strings are avoided because moc cannot parse those with an odd number of
+/// quotes.
 QByteArray json(QByteArray text) { return text.replace('`', '"'); }
 
+/// One side of the comparison: an Alertmanager process and the webhook receiver that it notifies.
 struct Side {
     std::unique_ptr<Program> program;
     std::unique_ptr<Program> receiver;
@@ -65,7 +67,7 @@ struct Side {
             folder.path());
         QVERIFY2(program->isReady(port), program->why());
     }
-    /// The notifications about an alert, as their places among all that its webhook received.
+    /// Returns the positions of the notifications that mention `alert` among all that the receiver got.
     QList<int> told(const QString& alert) const
     {
         QList<int> places;
@@ -129,7 +131,7 @@ private Q_SLOTS:
         row("POST /api/v2/silences", silence(json("`name`:`a`,`value`:`(`,`isRegex`:true")));
         row("POST /api/v2/silences", silence(json("`name`:`a`,`value`:``,`isRegex`:false")));
         row("POST /api/v2/silences", silence(json("`name`:`a b`,`value`:`x`,`isRegex`:false")));
-        if (comparedAlertmanager() != "0.25") // which has API v1: alertmanager_web compares that
+        if (comparedAlertmanager() != "0.25") // 0.25 still has API v1, which the alertmanager_web test compares
             row("GET /api/v1/alerts");
         row("GET /api/v1/nope");
         row("POST /-/reload");
@@ -147,7 +149,7 @@ private Q_SLOTS:
         QCOMPARE(ask(m_ours), ask(m_real));
     }
 
-    /// Each family that the real one has, with its help, its type and its labels.
+    /// Ours must expose every alertmanager_* metric family of the real one, with the same help, type and labels.
     void metrics()
     {
         const auto families = [](const Side& side) {
@@ -168,7 +170,7 @@ private Q_SLOTS:
         QVERIFY2(missing.isEmpty(), missing.join('\n').constData());
     }
 
-    /// Group keys decide whether two members tell the same.
+    /// Cluster members deduplicate notifications by group key.
     void groupKeys()
     {
         const QByteArray alerts = json("[{`labels`:{`alertname`:`K`,`team`:`all`}}]");
@@ -184,8 +186,8 @@ private Q_SLOTS:
         QCOMPARE(keys.value(0), keys.value(1));
     }
 
-    /// An alert that fires again after its resolved notification: at the old group's next tick, or after group_wait.
-    /// The border between both is another alert, whose group waits for a time in the middle.
+    /// An alert that fires again after its resolved notification is sent either at the old group's next tick or after
+    /// group_wait. To tell which, the "Border" alert is sent at a time between the two.
     void aNewLifeOfAGroup()
     {
         const auto send = [this](const QByteArray& alerts) {
@@ -195,7 +197,8 @@ private Q_SLOTS:
         const auto haveSent = [this](const char* alert, int times) {
             return eventually([&] { return m_real.told(alert).size() == times && m_ours.told(alert).size() == times; });
         };
-        // Empty groups are cleared every 30 s from the last reload: not during this test.
+        // Empty groups are removed every 30 s, counted from the last reload. Reload so that this does not happen during
+        // the test.
         for (const auto* side : {&m_real, &m_ours})
             QCOMPARE(post(side->port, "/-/reload", {}).status, 200);
         send("[{`labels`:{`alertname`:`Again`}}]");
@@ -203,7 +206,7 @@ private Q_SLOTS:
         send("[{`labels`:{`alertname`:`Again`},`endsAt`:`" +
             QDateTime::currentDateTimeUtc().toString(Qt::ISODateWithMs).toUtf8() + "`}]");
         QVERIFY(haveSent("Again", 2));
-        // An old alert is sent at once. By then the flush before it has ended.
+        // An old alert is sent immediately. Once it has arrived, the previous flush has finished.
         send("[{`labels`:{`alertname`:`Afterwards`},`startsAt`:`2020-01-01T00:00:00Z`}]");
         QVERIFY(haveSent("Afterwards", 1));
         send("[{`labels`:{`alertname`:`Again`}},{`labels`:{`alertname`:`Border`,`team`:`between`}}]");

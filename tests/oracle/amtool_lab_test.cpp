@@ -1,5 +1,5 @@
-// The guide prints amtool's commands, and amtool has this machine's date: they work in a lab that was paused, slow or
-// fast, and so has another one.
+// Tests that the amtool commands in the guide work in a lab that was paused, slowed or sped up. Such a lab's clock
+// differs from the system clock that amtool uses.
 
 #include "exercise/snapshot.h"
 #include "lab/runner/runner.h"
@@ -22,7 +22,7 @@ class AmtoolLabTest : public QObject {
         QString out, errors;
     };
 
-    /// While the lab runs on.
+    /// Runs amtool against the lab while the lab keeps running.
     Ran amtool(const QStringList& arguments)
     {
         QProcess process;
@@ -53,9 +53,9 @@ private Q_SLOTS:
 
     void theGuidesCommandsWork_data()
     {
-        QTest::addColumn<double>("before"); // a while at this speed
-        QTest::addColumn<double>("then"); // and then the commands at that one
-        QTest::addColumn<int>("behind"); // seconds that the lab's clock has lost by then
+        QTest::addColumn<double>("before"); // speed while the clock offset builds up
+        QTest::addColumn<double>("then"); // speed while the commands run
+        QTest::addColumn<int>("behind"); // seconds by which the lab's clock lags at that point
         QTest::newRow("as it starts") << 1.0 << 1.0 << 0;
         QTest::newRow("after a pause") << 0.0 << 1.0 << 2;
         QTest::newRow("slow") << 0.2 << 0.2 << 2;

@@ -1,5 +1,5 @@
-// Servers of a few lines, and redirects of every form, as targets of a real Prometheus and of ours and as webhooks of
-// both Alertmanagers: what is up, what is told again, where requests go, and the words of each refusal.
+// Compares how real and our Prometheus and Alertmanager handle minimal or malformed HTTP responses and redirects from
+// targets and webhooks: target health, retries, redirect destinations and error messages.
 
 #include "oracle/prometheus_pair.h"
 #include "oracle/raw_server.h"
@@ -13,7 +13,7 @@ using namespace halab::test;
 class AnswersTest : public QObject {
     Q_OBJECT
 
-    /// A scrape configuration with a job a case, whose path is its number.
+    /// Returns a scrape configuration with one job per case. The case index is the job's name and metrics path.
     static QByteArray jobs(qsizetype count, int port)
     {
         QByteArray text = "global: {scrape_interval: 5s, scrape_timeout: 5s}\nscrape_configs:\n";
@@ -23,7 +23,8 @@ class AnswersTest : public QObject {
         return text;
     }
 
-    /// Health and last error of each job, once all have been scraped in time: the machine may be busy.
+    /// Returns the health and last error of each job. Waits until all were scraped without a timeout, because the
+    /// machine may be busy.
     static QMap<int, QByteArray> targets(int port, qsizetype count)
     {
         QMap<int, QByteArray> found;
@@ -64,7 +65,7 @@ private Q_SLOTS:
         QCOMPARE(pair.different(), 0);
     }
 
-    /// Where the first request after the redirect goes, and with which fields.
+    /// Compares the destination and headers of the first request after a redirect.
     void redirects()
     {
         if (!PrometheusPair::isInstalled())
@@ -75,7 +76,7 @@ private Q_SLOTS:
             "http:x", "//HOST/y", "//HOST", "///x", "http://user:word@HOST/z", "http://localhost:PORT/z", "/sp ace",
             "/%20%2F%41", "/%zz", "/\xc3\xa4?\xc3\xa4", "/a;b=c,d", "/[x]", "/\"x\"", "http://HOST:x/", "http://[::1/",
             "http://a b/", "/x\x01", ":", "%", "/again"};
-        // A redirect's request has "Referer", the first one has none. Paths begin with who asks.
+        // Only a redirected request has a Referer header. Paths start with /real or /ours to identify the client.
         QMap<QByteArray, QByteArray> followed;
         const RawServer server([&](const RawRequest& request) -> QByteArray {
             const auto host = request.field("Host"), from = request.field("Referer");
@@ -116,7 +117,7 @@ private Q_SLOTS:
         QCOMPARE(pair.different(), 0);
     }
 
-    /// What a notification's POST becomes by each status, and which answers count as sent.
+    /// Compares which responses count as a successful notification, and how each redirect status changes the POST.
     void webhooks()
     {
         if (installed("prometheus-alertmanager").isEmpty())
@@ -124,14 +125,15 @@ private Q_SLOTS:
         std::vector<std::pair<QByteArray, QByteArray>> cases;
         for (const auto& answer : rawAnswers())
             cases.emplace_back(answer.name, QByteArray::fromStdString(answer.bytes));
-        // Who sends a body again on a connection that just then ends gets a reset, and neither program tries once more.
+        // Send "Connection: close": resending a body on a connection that is just closing causes a reset, which neither
+        // program retries.
         for (const int status : {300, 301, 302, 303, 304, 305, 307, 308})
             for (const char* to : {"/to", "http://localhost:PORT/to"})
                 cases.emplace_back("POST " + QByteArray::number(status) + " " + to,
                     "HTTP/1.1 " + QByteArray::number(status) +
                         " Elsewhere\r\nConnection: close\r\nContent-Length: 0\r\nLocation: " + to + "\r\n\r\n");
         const auto outcomes = [&](bool isReal) {
-            QMap<QByteArray, QByteArray> followed; // by the number in Referer
+            QMap<QByteArray, QByteArray> followed; // keyed by the case index in the Referer header
             const RawServer server([&](const RawRequest& request) -> QByteArray {
                 if (request.path() == "/to") {
                     auto head = request.head;

@@ -1,16 +1,17 @@
 #pragma once
 
-// What a test can wait for in running servers, real or ours, so that it need not wait for a clock.
+// Reads progress indicators from running servers, real or ours, so that tests can wait for a condition instead of
+// sleeping.
 
 #include "oracle/processes.h"
 
 namespace halab::test {
 
-/// Flags for Alertmanagers whose probes are not the subject. With the usual half second, members on a busy machine
-/// suspect each other.
+/// Returns flags with very long probe times, for tests that are not about probing. With the default timeout of 500 ms,
+/// members on a busy machine suspect each other.
 inline QStringList patientProbes() { return {"--cluster.probe-interval=10m", "--cluster.probe-timeout=5m"}; }
 
-/// The sum of the series on /metrics that begin so. 0 where there is none, or no answer.
+/// Returns the sum of the series on /metrics that start with `prefix`, or 0 if there are none or the request fails.
 inline double metricSum(int port, const QByteArray& beginning)
 {
     double sum = 0;
@@ -20,23 +21,24 @@ inline double metricSum(int port, const QByteArray& beginning)
     return sum;
 }
 
-/// How often an Alertmanager has read its notification log: once for each flush and integration, when its turn has
-/// come. A group's next flush begins after the last one has ended, so a second query means that the first is done.
+/// Returns how often an Alertmanager has queried its notification log: once per flush and integration, after the peer
+/// wait. A group's flushes do not overlap, so a second query means that the first flush has finished.
 inline int logQueries(int port) { return static_cast<int>(metricSum(port, "alertmanager_nflog_queries_total ")); }
 
-/// How many notifications an Alertmanager has begun to send.
+/// Returns how many notifications an Alertmanager has started to send.
 inline int notificationsBegun(int port)
 {
     return static_cast<int>(metricSum(port, "alertmanager_notifications_total{"));
 }
 
-/// How many of an Alertmanager's probes were answered in time.
+/// Returns how many of an Alertmanager's probes were acknowledged in time.
 inline int answeredProbes(int port)
 {
     return static_cast<int>(metricSum(port, "alertmanager_cluster_pings_seconds_count{"));
 }
 
-/// Waits until each of these Alertmanagers, which have one group, has begun and ended another flush.
+/// Waits until each Alertmanager has completed another flush. Each must have exactly one group. Returns false on
+/// timeout.
 inline bool eachFlushesAgain(const QList<int>& ports)
 {
     QHash<int, int> before;

@@ -1,6 +1,6 @@
 #pragma once
 
-// The release of Alertmanager that the tests compare with (HALAB_LIKE), as our own code names it.
+// Provides the traits and template directory of the Alertmanager release that tests compare against (HALAB_LIKE).
 
 #include "alertmanager/traits.h"
 #include "support/installed.h"
@@ -12,8 +12,9 @@ inline const alertmanager::Traits& comparedTraits()
     return alertmanager::releaseFor(comparedAlertmanager().toStdString());
 }
 
-/// The default templates of that release. Debian's programs read them when they start, from one place for all releases:
-/// who runs a later one beside an installed 0.25 names these in its configuration.
+/// Returns the directory with the default templates of the compared release. Debian's builds of all releases load
+/// templates from the same path, so a test that runs a later release next to an installed 0.25 must list these in its
+/// configuration.
 inline QString originalTemplates()
 {
     QString place = "/usr/share/prometheus/alertmanager";

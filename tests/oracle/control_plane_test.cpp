@@ -1,5 +1,5 @@
-// The Kubernetes model and a real control plane must agree on generated budgets and placement rules.
-// HALAB_CASES and HALAB_SEED ask for more cases, and for others.
+// Tests that the Kubernetes model and a real control plane agree on generated disruption budgets and placement rules.
+// HALAB_CASES sets the number of cases and HALAB_SEED the random seed.
 
 #include "base/text.h"
 #include "kubernetes/budget.h"
@@ -12,14 +12,17 @@
 class ControlPlaneTest : public QObject {
     Q_OBJECT
 
+    /// The model's decision on scheduling a pod, accepting a budget or evicting a pod.
     struct Expectation {
         bool answer = false;
+        /// The generated specs, printed on a mismatch.
         std::string input;
     };
 
     QRandomGenerator m_random;
+    /// Generated file contents, by file name.
     std::map<std::string, std::string> m_files;
-    std::map<std::string, Expectation> m_expected; ///< By the name of a pod or budget.
+    std::map<std::string, Expectation> m_expected; ///< Keyed by pod or budget name.
     halab::k8s::ClusterState m_nodes;
 
     std::string pick(const std::vector<std::string>& choices) { return choices[m_random.bounded(int(choices.size()))]; }

@@ -1,5 +1,5 @@
-// A sound deployment, damaged at random: halab check reports an error where promtool or amtool refuses a file, and no
-// refusal where they take it.
+// Corrupts a valid deployment at random, and tests that `halab check` reports a load error exactly when promtool or
+// amtool rejects the file.
 
 #include "deploy/composed_pair.h"
 #include "oracle/processes.h"
@@ -16,7 +16,7 @@ using namespace halab::test;
 class DamagedDeploymentTest : public QObject {
     Q_OBJECT
 
-    /// One slip of the hand.
+    /// Returns `text` with one random editing mistake.
     static QByteArray damaged(const QByteArray& text, std::mt19937& random)
     {
         static const QByteArrayList values{"30", "15 s", "", "[a]", "{a: b}", "Pager", "true", "-1", "0s", "1.5h", "2h",
@@ -28,7 +28,7 @@ class DamagedDeploymentTest : public QObject {
         const auto at = below(lines.size() - 1);
         const QByteArray line = lines[at];
         const auto colon = line.indexOf(": ");
-        // Elsewhere, double braces are a placeholder of somebody else.
+        // Use a template only on lines that have one. Elsewhere, double braces count as another tool's placeholder.
         const QByteArray value = line.contains("{{") ? "'{{ $value | loud }}'" : values[below(values.size())];
         switch (below(9)) {
         case 0:

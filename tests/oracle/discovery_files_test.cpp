@@ -1,4 +1,4 @@
-// The same files of targets for the real Prometheus and for ours: both find the same targets, with the same labels.
+// Tests that real Prometheus and ours discover the same targets and labels from the same file_sd files.
 
 #include "oracle/discovery/discovering_pair.h"
 #include "support/real_time.h"
@@ -30,7 +30,7 @@ private Q_SLOTS:
         const auto put = [&pair](const char* name, const QByteArray& text) {
             writeFile(pair.folder.filePath("new"), text);
             const auto place = pair.folder.filePath(QString("targets/") + name);
-            // In one step: a file that is gone for a moment has no targets.
+            // Replace the file atomically: if it is briefly missing, its targets are dropped.
             std::rename(qPrintable(pair.folder.filePath("new")), qPrintable(place));
         };
         QVERIFY(QDir(pair.folder.path()).mkdir("targets"));
@@ -40,7 +40,7 @@ private Q_SLOTS:
         AGREE_ON(pair, 3);
         put("b.yml", "- targets: ['127.0.0.1:4']\n  labels: {zone: b}\n");
         AGREE_ON(pair, 4);
-        put("a.json", "[1"); // broken: what it named stays
+        put("a.json", "[1"); // invalid JSON: the previous targets remain
         put("b.yml", "- targets: ['127.0.0.1:4', '127.0.0.1:5']\n");
         AGREE_ON(pair, 5);
         put("a.json", "[]");

@@ -1,4 +1,4 @@
-// The same sources for the real Prometheus and for ours: both find the same targets, with the same labels.
+// Tests that real Prometheus and ours discover the same targets and labels through HTTP, Docker, Kubernetes and DNS.
 
 #include "oracle/discovery/discovering_pair.h"
 #include "oracle/discovery/stand_ins.h"
@@ -55,14 +55,14 @@ private Q_SLOTS:
         AGREE_ON(pair, 2 + containers);
         status = "500 Internal Server Error";
         list = "[]";
-        // Nothing may change. Targets are handed on at every fifth refresh.
+        // The targets must not change. Updates are published at every fifth refresh, so wait for six failures.
         QVERIFY2(pair.bothCount("prometheus_sd_http_failures_total", 6), pair.logs().constData());
         AGREE_ON(pair, 2 + containers);
         status = "200 OK";
         AGREE_ON(pair, containers);
     }
 
-    /// Debian's 2.42 is built without it.
+    /// Runs only against 3.5, because Debian's 2.42 is built without Kubernetes discovery.
     void clusters()
     {
         if (!DiscoveringPair::hasOriginal("3.5"))
@@ -72,7 +72,7 @@ private Q_SLOTS:
         for (const QByteArray role : {"node", "service", "pod", "endpoints", "endpointslice", "ingress"})
             jobs += "- job_name: " + role +
                 "\n  kubernetes_sd_configs: [{api_server: 'http://127.0.0.1:{api}', role: " + role + "}]\n";
-        // The path of an ingress is part of no address: as a label it keeps its targets apart.
+        // An ingress path is not part of the address, so copy it to a label to keep the targets distinct.
         jobs += "  relabel_configs: [{action: labelmap, regex: __meta_kubernetes_(ingress_path)}]\n";
         for (const QByteArray role : {"pod", "endpoints", "endpointslice"})
             jobs += "- job_name: " + role +
@@ -85,8 +85,9 @@ private Q_SLOTS:
         AGREE_ON(pair, clusterTargets - 2);
     }
 
-    /// The original asks port 53 of the machine's name server: so this test goes on in a network of its own.
     void names_data() { addReleases(); }
+    /// Compares DNS discovery. Real Prometheus queries port 53 of the system resolver, so the test needs its own
+    /// network namespace. rerunInNetworkNamespace() invokes this function by name.
     void names()
     {
         QFETCH(QString, release);

@@ -1,5 +1,5 @@
-// Two Alertmanagers whose turns are shorter than their receiver takes to answer: `halab explain` finds that out from
-// their logs and snapshots, and tells as much from ours as from those of the real ones.
+// Tests that `halab explain` diagnoses problems from Alertmanager logs and snapshots: a peer timeout shorter than the
+// receiver's response time (for both real and our Alertmanagers), and failed notification attempts.
 
 #include "oracle/cluster_signs.h"
 #include "oracle/pager.h"
@@ -93,7 +93,8 @@ private Q_SLOTS:
         QTest::newRow("never answered") << false << "no-answer";
     }
 
-    /// As many came as were accepted, or more: at most those that failed.
+    /// The receiver must have got at least the accepted notifications, and at most those plus the attempts reported as
+    /// uncertain.
     static void attemptsThatFailed()
     {
         QFETCH(const bool, isAnswered);
@@ -135,7 +136,7 @@ private:
     {
         return folder.filePath(QStringLiteral("am-%1/data").arg(member + 1));
     }
-    /// In a cluster of two.
+    /// Returns true if the Alertmanager is ready and sees a cluster of two.
     static bool isSettled(int port)
     {
         const auto cluster = http(port, "GET", "/api/v2/status").json()["cluster"];

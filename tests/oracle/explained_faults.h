@@ -1,7 +1,7 @@
 #pragma once
 
-// What goes wrong between or with two Alertmanagers, so that two notifications come of one alert. Each has a pair of
-// its own.
+// Fault scenarios for testing `halab explain`. Each runs on its own pair of real Alertmanagers and causes two
+// notifications for one alert.
 
 #include "oracle/scene.h"
 
@@ -10,7 +10,7 @@ namespace halab::test {
 struct Fault {
     const char* name;
     const char* cause;
-    int until; ///< the first notification is answered when so many have come
+    int until; ///< The receiver withholds its first response until this many notifications have arrived.
     void (*play)(Scene& scene);
 };
 
@@ -22,6 +22,7 @@ inline void startAndAlert(Scene& scene)
 {
     scene.startCluster([&scene] { scene.pair.alertBoth(theAlert()); });
 }
+/// Adds a step that waits for `count` notifications at the receiver and then runs `action`.
 inline void whenCame(Scene& scene, int number, std::function<void()> act = {})
 {
     scene.when(
@@ -38,7 +39,7 @@ inline void whenNotified(Scene& scene, std::function<const ExplainedPair::Member
     scene.when("a notification is accepted", [member = std::move(member)] { return member().has("Notify success"); });
 }
 
-/// One alone notifies, ends by a signal, and notifies again.
+/// Adds steps in which a standalone Alertmanager notifies, is terminated by `signal`, restarts and notifies again.
 inline void twice(Scene& scene, int signal, bool isDiskLost)
 {
     scene.pair.launch(0, true);
@@ -77,7 +78,8 @@ inline std::vector<Fault> faults()
             }},
         {"blocked UDP", "udp-blocked", 0,
             [](Scene& scene) {
-                // The probe over TCP has the rest of the interval. A member that misses it cannot protest without UDP.
+                // The TCP fallback probe gets the rest of the interval. A member that misses it cannot refute the
+                // suspicion without UDP.
                 for (const std::size_t i : {0, 1})
                     scene.pair[i].probes = QStringList{"--cluster.probe-interval=5s"};
                 scene.startCluster([&scene] {
@@ -91,7 +93,7 @@ inline std::vector<Fault> faults()
             }},
         {"killed while the receiver works", "interrupted", 2,
             [](Scene& scene) {
-                scene.pair.second().probes.clear(); // it misses the first one
+                scene.pair.second().probes.clear(); // default probes, so that it detects the first member's failure
                 startAndAlert(scene);
                 whenCame(scene, 1, [&scene] { scene.pair.first().end(); });
                 whenCame(scene, 2);
@@ -114,7 +116,7 @@ inline std::vector<Fault> faults()
             }},
         {"a pause", "slept", 2,
             [](Scene& scene) {
-                scene.pair.second().probes.clear(); // it misses the first one
+                scene.pair.second().probes.clear(); // default probes, so that it detects the first member's failure
                 startAndAlert(scene);
                 whenCame(scene, 1, [&scene] { scene.pair.first().signal(SIGSTOP); });
                 whenCame(scene, 2);

@@ -1,7 +1,7 @@
 #pragma once
 
-// Alerts about many jobs that one pair handles at the same time, each with a receiver of its own. Most groups are
-// flushed in one moment: that is what early logs are hard to read for.
+// A scenario for testing `halab explain` in which one Alertmanager pair handles alerts for many jobs, each with its own
+// receiver. Most groups flush at the same moment, which makes the logs of older releases ambiguous.
 
 #include "oracle/scene.h"
 
@@ -9,18 +9,20 @@
 
 namespace halab::test {
 
+/// The expected diagnosis and notification counts for one job's alert.
 struct Matter {
     const char* job;
-    const char* causes; ///< sorted, with blanks between them
-    int came; ///< notifications; -1 = as many as may have come by the logs
-    int accepted; ///< by the logs of both, before the end
+    const char* causes; ///< Cause IDs, sorted and separated by spaces.
+    int came; ///< Notifications that reach the receiver; -1 allows any number consistent with the logs.
+    int accepted; ///< Successful notifications that the two logs together must show before the scenario ends.
 };
 
-/// The log of 0.25 names neither what is muted nor the group of a failure. So it cannot tell such groups apart, where
-/// they are flushed together.
+/// Returns `cause`, or "group-not-named" for 0.25. Its log names neither muted alerts nor the group of a failure, so
+/// groups that flush together cannot be told apart.
 inline const char* ifNamed(const char* cause) { return comparedAlertmanager() == "0.25" ? "group-not-named" : cause; }
 
-/// A flush of 0.33 names its alerts without their fingerprints, so its log cannot show that one of them had ended.
+/// Returns the causes expected when only one member learns that an alert resolved. 0.33 logs flushed alerts without
+/// fingerprints, so its log cannot show this.
 inline const char* missed() { return comparedAlertmanager() == "0.33" ? "news" : "news resolved-missed"; }
 
 inline std::vector<Matter> matters()
@@ -47,8 +49,8 @@ inline QByteArray configuration(int pager)
 {
     const auto url = "http://" + local(pager).toUtf8() + "/";
     const auto nobody = "http://" + local(freePort()).toUtf8() + "/";
-    // Those that fail have moments of their own, after the muted ones. Otherwise the order of two lines in a log would
-    // decide whether it tells their groups.
+    // Failing groups flush at distinct times, after the muted ones. Otherwise the order of two log lines would decide
+    // whether their groups can be identified.
     const QHash<QByteArray, QByteArray> options{{"twice", ", continue: true"}, {"pair", ", group_by: [job, replica]"},
         {"long", ", repeat_interval: 9s"}, {"rejected", ", group_wait: 2s"}, {"never", ", group_wait: 3s"},
         {"gone", ", group_wait: 7s"}};
@@ -78,7 +80,7 @@ inline qsizetype accepted(const Scene& scene, const QByteArray& job)
     return scene.pair.count({"Notify success", "receiver=" + job + " "});
 }
 
-/// News for those that have been told of once.
+/// Resolves or adds alerts in three groups that have had their first notification.
 inline void tellNews(Scene& scene)
 {
     ExplainedPair::alert(scene.pair.first(), "[" + resolvedAlertOf("balanced") + "]");
@@ -118,7 +120,7 @@ inline std::unique_ptr<Scene> sceneOfMatters()
             return accepted(scene, matter.job) >= matter.accepted;
         });
     });
-    // The entry says what the last notification held.
+    // The notification log entry shows what the last notification contained.
     scene.when("the first one has the entry of the second one", [&scene] {
         return scene.pair.first().count({"gossiping new entry", "balanced"}) > 0;
     });

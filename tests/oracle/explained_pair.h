@@ -1,7 +1,7 @@
 #pragma once
 
-// Two real Alertmanagers with relays between them. Nothing here waits: many pairs run side by side, and their test asks
-// each of them how far it is.
+// Runs two real Alertmanagers that gossip through relays, to produce logs for `halab explain`. It never waits for a
+// state: many pairs run concurrently, and the test polls their progress.
 
 #include "oracle/cluster_signs.h"
 #include "oracle/gossip_relay.h"
@@ -19,17 +19,17 @@ namespace halab::test {
 
 class ExplainedPair {
 public:
-    static constexpr int turn = 4; ///< seconds
+    static constexpr int turn = 4;
 
     struct Member {
         int web = freePort(), gossip = freePort();
         std::unique_ptr<GossipRelay> relay = std::make_unique<GossipRelay>(gossip);
-        QStringList probes = patientProbes(); ///< flags for its next start
+        QStringList probes = patientProbes(); ///< Applied at the next launch.
         std::unique_ptr<Program> process = {};
-        QByteArray before = {}; ///< the log of processes that have ended
+        QByteArray before = {}; ///< Output of this member's earlier processes.
 
         QByteArray log() const { return process ? before + process->log() : before; }
-        /// Lines that hold all of these words.
+        /// Returns the number of log lines that contain all of `words`.
         qsizetype count(const QByteArrayList& words) const
         {
             const auto lines = log().split('\n');
@@ -41,10 +41,10 @@ public:
         bool isRunning() const { return process && process->isRunning(); }
         void signal(int number) const
         {
-            if (isRunning()) // 0 would be all processes of the test
+            if (isRunning()) // PID 0 would signal the test's whole process group
                 ::kill(static_cast<pid_t>(process->pid()), number);
         }
-        /// With the disk as it is.
+        /// Kills the process, and retains its log and storage directory.
         void end()
         {
             if (!process)
@@ -55,7 +55,7 @@ public:
         }
     };
 
-    /// `other`: the second one's configuration, where it has one of its own.
+    /// If `secondConfiguration` is empty, both members use `configuration`.
     explicit ExplainedPair(const QByteArray& configuration, const QByteArray& other = {})
         : m_configurations{configuration, other.isEmpty() ? configuration : other}
     {
@@ -65,7 +65,8 @@ public:
     ExplainedPair& operator=(const ExplainedPair&) = delete;
 
     Member& operator[](std::size_t i) { return m_members.at(i); }
-    /// The one that notifies without waiting. Names sort by the time of the start, and this one is started first.
+    /// Returns the member that notifies without a peer wait. Peer names sort by start time, and this member starts
+    /// first.
     Member& first() { return m_members[0]; }
     Member& second() { return m_members[1]; }
 
@@ -86,7 +87,7 @@ public:
     }
     void wipe(std::size_t i) const { QDir(m_folder.filePath(nameOf(i))).removeRecursively(); }
 
-    /// Whether they have found each other, and notify in turn.
+    /// Returns true if both members are ready and see each other.
     bool isCluster() const
     {
         return std::all_of(m_members.begin(), m_members.end(), [](const Member& member) {
@@ -104,16 +105,17 @@ public:
                 alert(member, alerts);
     }
 
-    /// Lines in both logs.
+    /// Returns the number of lines in both logs that contain all of `words`.
     qsizetype count(const QByteArrayList& words) const { return m_members[0].count(words) + m_members[1].count(words); }
 
     void end()
     {
         for (auto& member : m_members)
-            member.end(); // a farewell to peers that are gone takes ten seconds
+            member.end(); // a graceful leave takes ten seconds if the peer is gone
     }
 
-    /// Ends both, and tells the stories of their logs. Relays and receivers of all pairs stand still meanwhile.
+    /// Kills both members, runs `halab explain` on their logs and returns its "stories" array. This blocks the relays
+    /// and receivers of all pairs.
     QJsonArray stories()
     {
         QStringList logs;
@@ -129,7 +131,7 @@ public:
         return QJsonDocument::fromJson(run(ourProgram(), QStringList{"explain", "--format=json"} + logs).out)["stories"]
             .toArray();
     }
-    /// The same for people, for a failure's message.
+    /// Returns the human-readable output of the last explainLogs(), for failure messages.
     QByteArray page() const { return m_page; }
 
 private:
@@ -141,7 +143,7 @@ private:
     QByteArray m_page;
 };
 
-/// For /api/v2/alerts. `labels`: more of them, `more`: other members, each with a comma before it.
+/// Returns one alert object for /api/v2/alerts. Each entry in `extraLabels` and `extraFields` must start with a comma.
 inline QByteArray alertOf(const QByteArray& job, const QByteArray& labels = {}, const QByteArray& more = {})
 {
     return R"({"labels":{"alertname":"Down","job":")" + job + "\"" + labels + "}" + more + "}";
@@ -153,7 +155,7 @@ inline QByteArray resolvedAlertOf(const QByteArray& job)
     return alertOf(job, {}, ",\"endsAt\":\"" + now + "\"");
 }
 
-/// Of everything about a job, for ten minutes.
+/// Silences all alerts of `job` for ten minutes.
 inline void silence(const ExplainedPair::Member& member, const QByteArray& job)
 {
     const auto now = QDateTime::currentDateTimeUtc();

@@ -1,5 +1,5 @@
-// --enable-feature=expand-external-labels: the labels that a real Prometheus and ours give their samples and alerts,
-// and what they say about variables that are empty.
+// Compares real Prometheus and ours under --enable-feature=expand-external-labels: the expanded labels, and the log
+// messages about empty variables.
 
 #include "oracle/prometheus_pair.h"
 #include "support/registry.h"
@@ -34,7 +34,7 @@ private Q_SLOTS:
     }
 
 private:
-    /// The lines about labels, without their times and places.
+    /// Returns the log lines about label expansion, without timestamps and callers.
     static QByteArray told(const QByteArray& log)
     {
         QByteArray out;

@@ -1,7 +1,7 @@
 #pragma once
 
-// A port that leads to another one, as `kubectl port-forward` makes it. It notes what is asked through it, and can turn
-// the clock of who answers.
+// Forwards a local TCP port to another, like `kubectl port-forward`. It records the HTTP requests, and can shift the
+// Date header of responses to simulate clock skew.
 
 #include <QDateTime>
 #include <QHostAddress>
@@ -24,7 +24,7 @@ public:
     }
 
     int port() const { return m_server.serverPort(); }
-    /// "GET /metrics HTTP/1.1", one for each request.
+    /// Returns the request line of each forwarded request, such as "GET /metrics HTTP/1.1".
     QByteArrayList requests() const
     {
         QByteArrayList out;
@@ -35,7 +35,7 @@ public:
         return out;
     }
 
-    int secondsAhead = 0; ///< of the clock behind it
+    int secondsAhead = 0; ///< Added to the Date header of each response.
 
 private:
     void connectTo(QTcpSocket* client)
@@ -68,7 +68,7 @@ private:
 
     int m_target;
     QTcpServer m_server;
-    QByteArrayList m_asked; ///< by connection
+    QByteArrayList m_asked; ///< One entry per connection.
 };
 
 } // namespace halab::test

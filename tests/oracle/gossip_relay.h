@@ -1,7 +1,7 @@
 #pragma once
 
-// Stands before the gossip port of an Alertmanager, which advertises this one instead. What it does not let through is
-// lost, as in a network with a closed port or without a cable.
+// A UDP and TCP proxy in front of an Alertmanager's gossip port; the Alertmanager advertises the relay's port instead
+// of its own. It can drop traffic to simulate blocked UDP or a network partition.
 
 #include "oracle/processes.h"
 

@@ -1,5 +1,5 @@
-// What scripts post: fields in another letter case or given twice, empty texts as times, null, and bodies that are
-// almost JSON. The real Alertmanager and ours must answer alike and keep the same of it.
+// Posts irregular JSON as scripts produce it: keys in the wrong case or duplicated, empty timestamps, nulls and
+// malformed bodies. Real Alertmanager and ours must return the same response and store the same data.
 
 #include "oracle/processes.h"
 #include "support/registry.h"
@@ -15,7 +15,8 @@ namespace json_bodies {
 constexpr char past[] = "2021-01-01T00:00:00Z";
 constexpr char future[] = "2031-01-01T00:00:00Z";
 
-/// NAME stands for an alert of its own, LABELS for its labels; PAST and FUTURE for times.
+/// Returns request body templates. The test replaces NAME with a unique alert name, LABELS with its labels, and PAST
+/// and FUTURE with timestamps.
 const QByteArrayList& alertBodies()
 {
     static const QByteArrayList bodies = [] {
@@ -89,7 +90,7 @@ const QByteArrayList& silenceBodies()
     return bodies;
 }
 
-/// Both with the same empty configuration.
+/// A real Alertmanager (index 0) and ours (index 1) with the same minimal configuration.
 struct Pair {
     QTemporaryDir folder;
     std::array<int, 2> ports{freePort(), freePort()};
@@ -111,7 +112,7 @@ struct Pair {
     }
 };
 
-/// Times of today, ids and what only this process knows get names.
+/// Replaces current timestamps with "NOW" and UUIDs with "ID". pastTimestamp and futureTimestamp are left unchanged.
 QByteArray named(const QByteArray& text)
 {
     QString out = QString::fromUtf8(text);
@@ -164,7 +165,8 @@ private Q_SLOTS:
     }
 
 private:
-    /// The answer, and what the server has afterwards.
+    /// Posts `body`, and returns the response followed by the alert or silences that the server stored. Expires those
+    /// silences.
     static QByteArray outcome(int port, const QByteArray& target, const QByteArray& body, const QByteArray& name)
     {
         const auto answer = post(port, target, body);

@@ -1,4 +1,5 @@
-// Where the real programs and ours listen for each form of a listen address, and clusters whose members meet by IPv6.
+// Tests that real Prometheus and ours bind the same interfaces for each form of listen address, and that a real
+// Alertmanager and ours form a cluster over IPv6.
 
 #include "oracle/processes.h"
 #include "support/registry.h"
@@ -8,7 +9,7 @@ using namespace halab::test;
 class ListenTest : public QObject {
     Q_OBJECT
 
-    /// Which of the machine's addresses lead to the port.
+    /// Returns the loopback addresses on which `port` accepts connections, separated by spaces.
     static QByteArray reachedBy(int port)
     {
         QByteArrayList reached;

@@ -1,5 +1,5 @@
-// Faults of machines, zones, firewalls, addresses and receivers give the same notifications in all three worlds:
-// simulated, on real sockets, and with the real programs. The runs on real time go on side by side: they mostly wait.
+// Tests that machine, zone, firewall, address and receiver faults cause the same notifications in all three runtimes:
+// simulated, loopback sockets and real binaries. All runs start concurrently because they mostly wait.
 
 #include "lab/placed_pair.h"
 #include "oracle/processes.h"
@@ -69,7 +69,7 @@ private Q_SLOTS:
     {
         for (const auto& [name, process] : m_runs)
             if (process->state() != QProcess::NotRunning) {
-                process->terminate(); // it ends its programs
+                process->terminate(); // on SIGTERM it also stops its child processes
                 process->waitForFinished();
             }
     }
@@ -103,7 +103,7 @@ private Q_SLOTS:
 
 private:
     QTemporaryDir m_folder;
-    std::map<QString, std::unique_ptr<QProcess>> m_runs; ///< by world and case
+    std::map<QString, std::unique_ptr<QProcess>> m_runs; ///< Keyed by the runtime name followed by the case name.
 };
 
 HALAB_REAL_TIME_TEST(MachineFaultsTest, "machine_faults")

@@ -1,5 +1,5 @@
-// Names that lead elsewhere than before, or to several places, for the real programs and for ours. Each program has an
-// /etc/hosts of its own: a file of the test, mounted where only that program sees it.
+// Tests how the real programs and ours handle host names that change address or have several. Each program sees a test
+// file as /etc/hosts, through a private mount namespace.
 
 #include "oracle/mail_sink.h"
 #include "oracle/raw_server.h"
@@ -12,7 +12,7 @@ using namespace halab::test;
 class NamesOracleTest : public QObject {
     Q_OBJECT
 
-    /// `program` with the file `hosts` in the place of /etc/hosts.
+    /// Starts `program` with the file `hosts` mounted over /etc/hosts.
     static std::unique_ptr<Program> withHosts(
         const QString& hosts, const QString& program, const QStringList& arguments, const QString& folder)
     {
@@ -44,7 +44,7 @@ private Q_SLOTS:
             QSKIP("needs a system that lets its users have mounts of their own");
     }
 
-    /// As a container that was started again.
+    /// The address changes as it does when a container restarts.
     void aTargetThatMoved()
     {
         QTemporaryDir folder;
@@ -73,12 +73,12 @@ private Q_SLOTS:
         for (std::size_t i = 0; i < 2; ++i)
             QVERIFY(eventually([&] { return health(ports[i]) == "down"; }));
 
-        writeFile(hosts, "127.0.0.12 exporter.test\n"); // the same file, as the mount needs it
+        writeFile(hosts, "127.0.0.12 exporter.test\n"); // overwritten in place, as the bind mount requires
         server = std::make_unique<RawServer>(answer, QHostAddress("127.0.0.12"), place);
         const std::array before{failedScrapes(ports[0]), failedScrapes(ports[1])};
         for (std::size_t i = 0; i < 2; ++i) {
             QVERIFY2(eventually([&] { return health(ports[i]) == "up"; }), programs[i]->why());
-            // A program that remembers an address for a minute fails sixty times.
+            // A program that cached the address for a minute would fail sixty scrapes.
             QVERIFY(failedScrapes(ports[i]) - before[i] < 30);
         }
     }
@@ -111,7 +111,7 @@ private Q_SLOTS:
             post(port, "/api/v2/alerts", R"([{"labels":{"alertname":"Down"}}])");
             const auto came = [&] { return !sink.dialogues().empty() && !sink.dialogues()[0]->messages.isEmpty(); };
             QVERIFY2(eventually(came), program->why());
-            QVERIFY2(!program->log().contains("Notify attempt failed"), program->why()); // the first attempt did it
+            QVERIFY2(!program->log().contains("Notify attempt failed"), program->why()); // the first attempt succeeded
         }
     }
 };

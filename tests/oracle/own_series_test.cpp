@@ -1,5 +1,5 @@
-// What a real Prometheus and ours say of themselves on /metrics: the same series, also after a reload that took jobs,
-// rules, files and Alertmanagers away.
+// Tests that real Prometheus and ours expose the same series on /metrics, including after a reload that removes jobs,
+// rules, discovery files and Alertmanagers.
 
 #include "oracle/prometheus_pair.h"
 #include "support/real_time.h"
@@ -14,8 +14,8 @@ class OwnSeriesTest : public QObject {
 
     using Series = std::set<QByteArray>;
 
-    /// Those of the page, without their values. Left out is what tells of Go and of its connections, who built the
-    /// program, and which pages it has.
+    /// Returns the series on /metrics without their values. Omits the Go runtime, connection tracking, build info and
+    /// HTTP handler metrics.
     static Series series(int port)
     {
         Series out;
@@ -29,7 +29,8 @@ class OwnSeriesTest : public QObject {
         return out;
     }
 
-    /// Waits until both show this series, or neither does, and all others alike.
+    /// Waits until both servers expose the same series, with `watched` present or absent as expected. Fails the test on
+    /// timeout.
     void comparePages(const QByteArray& watched, bool isThere) const
     {
         Series real, ours;

@@ -1,7 +1,7 @@
 #pragma once
 
-// A webhook of a test's choice: it waits for others, answers with an error, or not at all. It counts what came, by
-// path.
+// A webhook receiver whose responses a test controls: it can return any status, hold a response until more requests
+// arrive, or never respond. It counts the requests per path.
 
 #include <QByteArray>
 #include <QHash>
@@ -19,10 +19,10 @@ namespace halab::test {
 class Pager {
 public:
     struct Answer {
-        int status = 200; ///< 0 = none, ever
-        int until = 0; ///< answered when so many have come by this path
+        int status = 200; ///< HTTP status code; 0 means never respond.
+        int until = 0; ///< The response is held until this many requests have arrived on the same path.
     };
-    /// `path` without its slash; `number` from 1.
+    /// Chooses the response to a request. `path` has no leading slash, and `requestNumber` counts from 1 for each path.
     using Mood = std::function<Answer(const QByteArray& path, int number)>;
 
     explicit Pager(Mood mood)
@@ -49,7 +49,7 @@ private:
         const auto end = bytes.indexOf("\r\n\r\n");
         const auto at = bytes.indexOf(length) + static_cast<qsizetype>(sizeof length) - 1;
         if (end < 0 || bytes.size() - end - 4 < bytes.mid(at, bytes.indexOf('\r', at) - at).toInt())
-            return; // it goes on
+            return; // the request is incomplete
         socket->readAll();
         const auto path = bytes.mid(bytes.indexOf('/') + 1).split(' ')[0];
         const auto answer = m_mood(path, ++m_received[path]);
@@ -59,12 +59,12 @@ private:
     }
 
     struct Waiting {
-        QPointer<QTcpSocket> socket; ///< null = its client has left
+        QPointer<QTcpSocket> socket; ///< Null once the client has disconnected.
         QByteArray path;
         Answer answer;
     };
 
-    /// False while others have to come first.
+    /// Sends the response and returns true, or returns false if more requests must arrive first.
     bool answerTo(const Waiting& one) const
     {
         if (received(one.path) < one.answer.until)

@@ -1,6 +1,5 @@
-// What the labs show under "In production" is typed into a shell here, beside the real programs: it has to do what its
-// step says, and no harm to anything else. The commands are read from the labs, so a new one fails until it has a
-// trial.
+// Runs the shell commands that labs show under "In production" against the real programs. Each must do what its step
+// says, with no other effects. The commands are read from the labs, so a new one fails until it has a verifier here.
 
 #include "host/world.h"
 #include "lab/loading/loader.h"
@@ -24,7 +23,7 @@ constexpr char goodAlertmanager[] = "route: {receiver: hook, group_by: [alertnam
 constexpr char goodRules[] = "groups: [{name: apps, rules: [{alert: AppDown, expr: up == 0}]}]\n";
 constexpr char brokenRules[] = "groups: [\n";
 
-/// What cannot be had in a test, and the calls that it would understand. They are written down and not obeyed.
+/// Programs that are unavailable in a test, with a pattern of their valid arguments. Their stubs only record each call.
 const QMap<QString, QRegularExpression> standIns{
     {"systemctl",
         QRegularExpression("^(start|stop|restart|reload|edit|disable --now|kill -s (KILL|STOP|CONT)) "
@@ -35,7 +34,7 @@ const QMap<QString, QRegularExpression> standIns{
     {"sleep", QRegularExpression("^\\d+$")},
 };
 
-/// Commands of which nothing else is left to try, and why.
+/// Commands that call only stubbed programs, with the reason why they cannot really be run.
 const QMap<QString, QString> notHere{
     {"systemctl stop app", "the student's own service"},
     {"systemctl start prometheus", "a service of systemd"},
@@ -63,8 +62,10 @@ const QMap<QString, QString> notHere{
 class ProductionTest : public QObject {
     Q_OBJECT
 
+    // Runs a step's production command and verifies its effect.
     using Trial = void (ProductionTest::*)(const QString& command);
 
+    /// Keyed by "lab-id/step-id".
     const QMap<QString, Trial> m_trials{
         {"silence-sync/create", &ProductionTest::addsASilence},
         {"silence-sync/look", &ProductionTest::listsSilences},
@@ -112,7 +113,7 @@ class ProductionTest : public QObject {
     QString path(const QString& name) const { return m_folder.filePath(name); }
     void write(const QString& name, const QByteArray& text) const { writeFile(path("etc/" + name), text); }
 
-    /// The usual ports and folders are those of the programs here.
+    /// Replaces the default ports and directories in `command` with those of this test's processes.
     QString here(QString command) const
     {
         for (std::size_t i = 0; i < 3; ++i) {
@@ -123,11 +124,11 @@ class ProductionTest : public QObject {
         }
         command.replace("alertmanager-1:9094", local(m_gossip[0])).replace("alertmanager-3:9094", local(m_gossip[1]));
         command.replace("/etc/prometheus", path("etc")).replace("/var/lib/prometheus", path("lib"));
-        return command.remove('\t'); // which kept a port from being replaced twice
+        return command.remove('\t'); // the tab prevented a port from being replaced twice
     }
 
     struct Typed : Ran {
-        QStringList calls; ///< of what cannot be had here
+        QStringList calls; ///< The command lines with which stubbed programs were called.
     };
     Typed type(const QString& command) const
     {
@@ -156,7 +157,7 @@ class ProductionTest : public QObject {
     {
         return http(m_alertmanagers[alertmanager], "GET", QByteArray("/api/v2/") + what).json().array();
     }
-    /// "active", "expired", or "" where it is not known.
+    /// Returns "active" or "expired", or an empty string if that Alertmanager does not know the silence.
     QString stateOf(const QString& silence, std::size_t alertmanager) const
     {
         for (const auto& one : of(alertmanager, "silences")) {
@@ -165,6 +166,7 @@ class ProductionTest : public QObject {
         }
         return {};
     }
+    /// Creates a silence on the first Alertmanager and returns its ID.
     QString silenceFor(const QString& matchers) const
     {
         return type("amtool --alertmanager.url=http://127.0.0.1:9093 silence add " + matchers + " --comment=x")
@@ -204,7 +206,8 @@ class ProductionTest : public QObject {
     {
         silenceFor("alertname=Compared");
         QVERIFY(eventually([&] { return type(command).code == 0; }));
-        QCOMPARE(type(QString(command).replace(":9094", ":9095")).code, 1); // that one has never heard of it
+        // the standalone Alertmanager lacks the silence
+        QCOMPARE(type(QString(command).replace(":9094", ":9095")).code, 1);
     }
 
     void savesSilences(const QString& command)
@@ -216,7 +219,7 @@ class ProductionTest : public QObject {
         QVERIFY(saved.readAll().contains(id.toUtf8()));
     }
 
-    /// On an Alertmanager that has forgotten them.
+    /// Imports into the standalone Alertmanager, which has no silences.
     void bringsSilencesBack(const QString& command)
     {
         silenceFor("alertname=Saved");
@@ -334,7 +337,8 @@ class ProductionTest : public QObject {
         Typed ready;
         QVERIFY2(eventually([&] { return (ready = type(command)).code == 0; }), ready.err.constData());
         QCOMPARE(ready.calls, QStringList("systemctl restart prometheus-alertmanager"));
-        QCOMPARE(type(QString(command).replace(":9094", ":9095")).calls, QStringList()); // that one is alone
+        // that Alertmanager has no peer
+        QCOMPARE(type(QString(command).replace(":9094", ":9095")).calls, QStringList());
     }
 
     void asksOneServer(const QString& command)
@@ -350,7 +354,7 @@ class ProductionTest : public QObject {
         QVERIFY2(eventually([&] { return answers() == 2; }), (asked.out + asked.err).constData());
     }
 
-    /// Both servers send the same series, so the store refuses some.
+    /// Both servers send the same series, so the store rejects some samples.
     void countsRefusedSamples(const QString& command)
     {
         static const QRegularExpression some("samples_failed_total\\{.*\\} [1-9]");
@@ -362,10 +366,10 @@ class ProductionTest : public QObject {
     {
         const auto read = type(command);
         QVERIFY2(read.code == 0, read.err.constData());
-        QVERIFY2(read.out.contains("rules.yml"), read.out.constData()); // its rule waits for nothing
+        QVERIFY2(read.out.contains("rules.yml"), read.out.constData()); // reported because its rule has no `for`
     }
 
-    /// In a network of its own, which the root of a user namespace may change.
+    /// Runs `script` as root of a new user and network namespace. The exit code is 77 if nft does not work there.
     Typed typeApart(const QByteArray& script) const
     {
         writeFile(path("apart.sh"), "ip link set lo up && nft list ruleset || exit 77\n" + script);
@@ -388,7 +392,7 @@ class ProductionTest : public QObject {
             "\ntimeout 1 bash -c '</dev/tcp/127.0.0.1/9093' 2>/dev/null; echo web $?\n");
         if (cut.code == 77 || cut.code == 1)
             QSKIP("needs nft and user namespaces");
-        // UDP may not leave, TCP waits for ever, and the web port, where nobody listens, says so at once.
+        // Sending UDP fails, TCP hangs, and the unblocked web port refuses at once because nothing listens on it.
         QVERIFY2(cut.out == "udp 1\ntcp 124\nweb 1\n", (cut.out + cut.err).constData());
     }
 
@@ -423,7 +427,8 @@ private Q_SLOTS:
                 store + "/api/v1/write'}]\n");
         writeFile(path("store.yml"), "global: {}\n");
         for (std::size_t i = 0; i < 3; ++i) {
-            // The third is alone, as is the store of the Prometheus servers.
+            // The third Alertmanager is standalone, and the third Prometheus is the remote-write store of the other
+            // two.
             QStringList flags{"--config.file=" + path("etc/alertmanager.yml"),
                 "--storage.path=" + path("am" + QString::number(i)),
                 "--web.listen-address=" + local(m_alertmanagers[i]), "--cluster.listen-address=" + local(m_gossip[i]),

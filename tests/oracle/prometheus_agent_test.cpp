@@ -1,5 +1,5 @@
-// Agent mode: a Prometheus that scrapes and sends, and answers no questions. The same checks run against the real 3.5
-// where it is unpacked, so that both are held to the same.
+// Tests agent mode, in which Prometheus scrapes and remote-writes but serves no queries. The same checks run against
+// real Prometheus 3.5 if it is unpacked.
 
 #include "oracle/processes.h"
 #include "support/real_time.h"
@@ -13,7 +13,7 @@ class PrometheusAgentTest : public QObject {
     int m_storePort = 0;
     std::unique_ptr<Program> m_store;
 
-    /// Ours, or the real one; empty where that is not there.
+    /// Returns the executable for "ours" or "real", or an empty string if the real one is not unpacked.
     static QString programOf(const QString& who)
     {
         const auto real = unpackedOriginals() + "/sid/usr/bin/prometheus";
@@ -38,7 +38,7 @@ class PrometheusAgentTest : public QObject {
                     "--storage.agent.path=data-" + who},
             m_folder.path());
     }
-    /// What the store has of this agent: its number of `up` samples of the last minutes.
+    /// Returns how many `up` samples the store has from this agent in the last ten minutes.
     double stored(const QString& who) const
     {
         const auto answer = http(m_storePort, "GET",
@@ -87,7 +87,7 @@ private Q_SLOTS:
         QCOMPARE(get("/metrics").status, 200);
         QVERIFY2(eventually([&] { return stored(who) >= 2; }), running->why());
 
-        // After a restart on the same folder it goes on.
+        // Remote write resumes after a restart with the same data directory.
         QVERIFY2(running->stop(), running->why());
         const double before = stored(who);
         running = agent(who, port);
@@ -135,7 +135,6 @@ private Q_SLOTS:
         QVERIFY2(ran.err.contains(text), ran.err.constData());
     }
 
-    /// Its flags mean nothing to a server.
     void aServerRefusesItsFlags_data() { addPrograms(); }
     void aServerRefusesItsFlags()
     {

@@ -1,5 +1,5 @@
-// Who we are to targets and Alertmanagers: TLS, passwords and tokens, ours beside the real Prometheus of the same
-// release. What they ask is a server of ours with --web.config.file; alerts go to ours and to the real Alertmanager.
+// Tests Prometheus as an HTTP client with TLS, passwords and tokens. Ours and a real one of the same release scrape one
+// of our servers that uses --web.config.file. Alerts are sent to both our Alertmanager and a real one.
 
 #include "oracle/processes.h"
 #include "support/certificates.h"
@@ -12,15 +12,16 @@ using namespace halab::test;
 
 namespace {
 
-/// Of "secret".
+/// The bcrypt hash of the password "secret".
 constexpr char secretHash[] = "$2b$04$ou7nIHzrEhBp9dZrok3f7.YwKaFM7bEkuHF3rDRkVtJZC8sBFbk92";
 
+/// A scrape job and its TLS and authentication settings in YAML.
 struct JobRow {
     const char* name;
     const char* settings;
 };
 
-/// Files are in the folder of the configuration.
+/// File paths are relative to the configuration's directory.
 constexpr std::array jobRows{
     JobRow{"right", "scheme: https, tls_config: {ca_file: ca.crt}, basic_auth: {username: me, password: secret}"},
     JobRow{"password_file",
@@ -58,7 +59,7 @@ class PrometheusClientTest : public QObject {
             more;
     }
 
-    /// Health and last error, by job.
+    /// Adds each job's health and last error to `found`. Skips targets that were not scraped yet or timed out.
     static void addErrors(std::map<QString, QString>& found, int port)
     {
         for (const QJsonValue target : http(port, "GET", "/api/v1/targets").json()["data"]["activeTargets"].toArray()) {
@@ -101,7 +102,7 @@ private Q_SLOTS:
             ourProgram(), QStringList{"prometheus"} + flags(ours, {"--config.file=jobs.yml"}), m_folder.path());
         QVERIFY2(mine.isReady(ours), mine.why());
         QVERIFY2(theirs.isReady(real), theirs.why());
-        // Until each target has had a scrape that did not time out.
+        // Wait until each target has had a scrape that did not time out.
         std::map<QString, QString> expected, got;
         QVERIFY(eventually([&] {
             addErrors(expected, real);

@@ -1,12 +1,12 @@
 #pragma once
 
-// Small configurations of a Prometheus, a key or a mistake each. Not here: what stands in discoveries that we do not
-// have, and the selectors of Kubernetes' objects, which are not looked into.
+// Small Prometheus configurations that each exercise one key or one mistake. They omit what our parser does not
+// validate: the settings of unimplemented service discoveries, and Kubernetes label and field selectors.
 
 namespace halab::test::keys {
 
 // clang-format off
-/// Whole files.
+/// Complete prometheus.yml files.
 constexpr const char* files[] = {
     "remote_write: x",
     "remote_write: [x]",
@@ -126,7 +126,7 @@ constexpr const char* files[] = {
     "scrape_configs: [{job_name: a}, {job_name: a}]",
 };
 
-/// Of a scrape job.
+/// Fragments to insert into an entry of scrape_configs.
 constexpr const char* ofJobs[] = {
     "scrape_protocols: [x]",
     "scrape_protocols: []",
@@ -307,7 +307,7 @@ constexpr const char* ofJobs[] = {
     "relabel_configs: [{action: labelmap, replacement: \"\\xff\"}]",
 };
 
-/// Of a block of Alertmanagers.
+/// Fragments to insert into an entry of alerting.alertmanagers.
 constexpr const char* ofAlertmanagers[] = {
     "alert_relabel_configs: [null]",
     "alert_relabel_configs: [{action: labeldrop, regex: x}]",

@@ -1,5 +1,5 @@
-// Every key of prometheus.yml, right and wrong: verdict and message of our reader are those of the real promtool
-// of 2.42, 2.53 and 3.5. Debian's builds lack some keys that upstream's releases have (onlyUpstream()); ours take them.
+// Tests that our prometheus.yml parser gives the same verdict and message as promtool 2.42, 2.53 and 3.5 for valid and
+// invalid uses of every key. Debian's builds lack some upstream keys (see isMissingOnlyInDebian()), which ours accepts.
 
 #include "oracle/processes.h"
 #include "oracle/prometheus_keys.h"
@@ -26,11 +26,12 @@ class PrometheusKeysTest : public QObject {
         return out;
     }
 
-    /// What a promtool says of each file, in one call: `Checking FILE`, then ` SUCCESS: …` or `  FAILED: MESSAGE`.
+    /// Checks all files in one promtool run, and returns "SUCCESS" or the error message for each. promtool prints
+    /// `Checking FILE`, then ` SUCCESS: …` or `  FAILED: MESSAGE`.
     static QStringList verdicts(const QString& program, const QStringList& paths)
     {
         QProcess promtool;
-        promtool.setProcessChannelMode(QProcess::MergedChannels); // one says which file it is, the other what is wrong
+        promtool.setProcessChannelMode(QProcess::MergedChannels); // stdout names the file, stderr the error
         promtool.start(program, QStringList{"check", "config", "--syntax-only"} + paths);
         promtool.waitForFinished(120'000);
         const auto said = QString::fromUtf8(promtool.readAllStandardOutput());
@@ -48,7 +49,7 @@ class PrometheusKeysTest : public QObject {
         return out;
     }
 
-    /// Whether Debian's program refuses a key that upstream's of the same release knows.
+    /// Returns true if `verdict` shows Debian's build rejecting a key that the same upstream release accepts.
     static bool onlyUpstream(const QString& verdict, const prometheus::Traits& traits)
     {
         static const QRegularExpression discovery(
@@ -61,7 +62,7 @@ class PrometheusKeysTest : public QObject {
         return ofWrites.hasMatch() && traits.knows(ofWrites.captured(1) == "azuread" ? 248 : 255);
     }
 
-    /// Without what it adds about later releases.
+    /// Returns "SUCCESS" or our parser's error message, without its hint about later releases.
     static QString ours(const QString& text, const QString& path, const prometheus::Traits& traits)
     {
         static const QRegularExpression hint(": it is known since [0-9.]+, start with --like=[0-9.]+");
@@ -93,7 +94,7 @@ private Q_SLOTS:
         const auto real = verdicts(program, paths);
         QStringList differences;
         for (qsizetype i = 0; i < paths.size(); ++i)
-            // The original names files by their whole path, which ours gets when it knows the folder.
+            // promtool prints absolute paths, so strip the directory before comparing.
             if (const auto mine = ours(configurations[i], paths[i], traits); onlyUpstream(real[i], traits)
                     ? mine.contains("_configs not found") || mine.contains("field azuread") ||
                         mine.contains("google_iam")

@@ -1,5 +1,5 @@
-// A pair of which one half is a Prometheus 2.42 and the other a 3.5: ours beside the real ones. Both must store the
-// same series, scrape and evaluate in the same moments, ask and alert with the same bytes, and be told of once.
+// Compares a mixed HA pair of Prometheus 2.42 and 3.5 with our implementations. They must store the same series, scrape
+// and evaluate at the same offsets, send the same request headers, and cause a single notification.
 
 #include "oracle/processes.h"
 #include "oracle/raw_server.h"
@@ -17,6 +17,7 @@ namespace {
 constexpr std::array releases{"2.42", "3.5"};
 constexpr int alertsFired = 600;
 
+/// Returns the path of the real Prometheus executable of `release`, or an empty string if it is missing.
 QString realPrometheus(const QString& release)
 {
     if (release == "2.42")
@@ -45,7 +46,7 @@ QByteArray pageAnswer(const QByteArray& body)
 class PrometheusPairTest : public QObject {
     Q_OBJECT
 
-    /// One of the programs, in a folder of its own.
+    /// A Prometheus process with its own directory and port.
     struct Half {
         QTemporaryDir folder;
         int port = freePort();
@@ -72,7 +73,7 @@ class PrometheusPairTest : public QObject {
         return half;
     }
 
-    /// Labels of all series that came from the page, one a line.
+    /// Returns the labels and value of each series of the job "page", sorted.
     static QByteArrayList series(const Half& half)
     {
         QByteArrayList lines;
@@ -83,7 +84,7 @@ class PrometheusPairTest : public QObject {
         return lines;
     }
 
-    /// Where within `interval` the last sample lies, in milliseconds; -1 if there is none.
+    /// Returns the timestamp of the last sample modulo `interval`, in milliseconds, or -1 if there is none.
     static qint64 phase(const Half& half, const QByteArray& expression, qint64 interval)
     {
         const auto values = half.query(expression + "[1m]").at(0)["values"].toArray();
@@ -98,10 +99,10 @@ private Q_SLOTS:
                 QSKIP("Prometheus 2.42 or 3.5 is not there");
     }
 
-    /// Requests, series and moments of four servers with one configuration.
+    /// Compares the requests, series and timing of four servers with the same configuration.
     void scrapesAreTheSame()
     {
-        std::map<QByteArray, QByteArray> requests; // by the name that the configuration gives
+        std::map<QByteArray, QByteArray> requests; // keyed by the "who" query parameter
         const RawServer page([&](const RawRequest& request) {
             const auto who = request.head.mid(request.head.indexOf("who=") + 4).split(' ')[0];
             requests[who] = request.head.mid(request.head.indexOf('\n') + 1);
@@ -113,7 +114,8 @@ private Q_SLOTS:
         for (const QString release : releases)
             for (const bool isReal : {true, false}) {
                 const QByteArray who = release.toUtf8() + (isReal ? "real" : "ours");
-                // Their parameters are a part of a target's identity, and so of its phase: one label hides them.
+                // Query parameters are part of a target's identity and change its scrape offset, so offsets are
+                // compared on the job "self", which has none.
                 halves[who] = start(release, isReal,
                     "global: {scrape_interval: 5s, scrape_timeout: 5s, evaluation_interval: 5s, external_labels: "
                     "{replica: a}}\n"
@@ -139,7 +141,7 @@ private Q_SLOTS:
             QCOMPARE(series(ours), series(real));
             for (const char* rule : {"now", "then"})
                 QCOMPARE(phase(ours, rule, 5000), phase(real, rule, 5000));
-            // A sample has the time at which its scrape began, which is late now and then on a busy machine.
+            // A sample's timestamp is the start of its scrape, which is sometimes late on a busy machine.
             qint64 apart = 0;
             const auto areInStep = [&] {
                 apart = std::abs(phase(ours, "up{job=\"self\"}", 5000) - phase(real, "up{job=\"self\"}", 5000));
@@ -150,7 +152,7 @@ private Q_SLOTS:
         QVERIFY(series(*halves["2.42ours"]) != series(*halves["3.5ours"]));
     }
 
-    /// Each half has the other's alert, and the Alertmanager tells of it once.
+    /// Both replicas fire the same alert, and Alertmanager notifies once.
     void oneNotification_data()
     {
         QTest::addColumn<bool>("isOldReal");
@@ -199,7 +201,7 @@ private Q_SLOTS:
         QCOMPARE(notifications[0]["commonLabels"].toObject(), (QJsonObject{{"alertname", "Always"}}));
     }
 
-    /// SIGTERM at the first request, while 600 alerts are on their way to somebody slow.
+    /// Sends SIGTERM after the first request, while 600 alerts are queued for a slow Alertmanager.
     void aStopWhileAlertsWait_data()
     {
         QTest::addColumn<QString>("release");
@@ -232,7 +234,7 @@ private Q_SLOTS:
             half->program->terminate();
             QVERIFY(eventually([&] { return !half->program->isRunning(); }));
             QVERIFY2(slow.sum() == arrive, qPrintable(QString("%1 of %2 arrived").arg(slow.sum()).arg(arrive)));
-            const auto head = [&] { // but for the port and the lengths
+            const auto head = [&] { // without Host and Content-Length
                 QByteArrayList lines = slow.firstHead().split('\n');
                 lines.removeIf([](const QByteArray& line) {
                     return line.startsWith("Host:") || line.startsWith("Content-Length:");

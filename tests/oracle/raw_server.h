@@ -1,6 +1,7 @@
 #pragma once
 
-// A server whose answers are bytes of the test's choice: whole, partly, or no HTTP at all. Each ends its connection.
+// A test server that responds to each HTTP request with arbitrary bytes (valid, truncated or not HTTP at all) and then
+// closes the connection.
 
 #include <QByteArray>
 #include <QHostAddress>
@@ -12,11 +13,12 @@
 
 namespace halab::test {
 
+/// An HTTP request as RawServer received it. `head` holds the request line and the headers.
 struct RawRequest {
     QByteArray head, body;
 
     QByteArray path() const { return head.mid(head.indexOf(' ') + 1).split(' ')[0].split('?')[0]; }
-    /// Empty where there is none.
+    /// Returns the value of the header `name`, or an empty array if it is absent.
     QByteArray field(const QByteArray& name) const
     {
         for (const auto& line : head.split('\n'))
@@ -28,6 +30,7 @@ struct RawRequest {
 
 class RawServer {
 public:
+    /// Returns the raw bytes to send in response to a request.
     using Answer = std::function<QByteArray(const RawRequest&)>;
 
     explicit RawServer(Answer answer, const QHostAddress& address = QHostAddress::LocalHost, int port = 0)

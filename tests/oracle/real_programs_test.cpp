@@ -1,5 +1,5 @@
-// Exercises with the real programs as their nodes (--runtime=binaries): their own solutions pass there, too. All of
-// them are played at once, because they wait more than they compute.
+// Tests that exercise solutions also pass with the real programs as nodes (--runtime=binaries). The exercises run
+// concurrently because they mostly wait.
 
 #include "lab/support.h"
 #include "oracle/processes.h"
@@ -15,7 +15,7 @@ namespace lt = halab::test::lab;
 class RealProgramsTest : public QObject {
     Q_OBJECT
 
-    /// The releases that the exercises ask for.
+    /// Returns the directory with the releases that the exercises require.
     static std::string folder() { return (halab::test::unpackedOriginals() + "/sid/usr/bin").toStdString(); }
 
 private Q_SLOTS:
@@ -40,7 +40,7 @@ private Q_SLOTS:
     {
         for (const auto& [lab, process] : m_played)
             if (process->state() != QProcess::NotRunning) {
-                process->terminate(); // it ends its programs
+                process->terminate(); // on SIGTERM it also stops its child processes
                 process->waitForFinished();
             }
     }
@@ -61,7 +61,7 @@ private Q_SLOTS:
         QVERIFY2(isOver && grade.exitCode() == 0, said.constData());
     }
 
-    /// What cannot be had is refused before anything starts, with what to do.
+    /// An unavailable release is rejected with an explanation before any node starts.
     void refusals_data()
     {
         QTest::addColumn<QString>("release");
@@ -87,7 +87,7 @@ private Q_SLOTS:
     }
 
 private:
-    std::map<QString, std::unique_ptr<QProcess>> m_played; ///< by exercise
+    std::map<QString, std::unique_ptr<QProcess>> m_played; ///< Keyed by exercise ID.
 };
 
 HALAB_REAL_TIME_TEST(RealProgramsTest, "real_programs")

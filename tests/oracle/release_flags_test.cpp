@@ -1,4 +1,4 @@
-// What the releases are said to know of their flags, beside the --help of the real programs. HALAB_LIKE chooses others.
+// Checks our per-release flag tables against the --help output of the real programs. HALAB_LIKE selects the releases.
 
 #include "alertmanager/options.h"
 #include "prometheus/flags/release_flags.h"

@@ -1,5 +1,5 @@
-// Remote write between our Prometheus and the real 3.5, both ways, over protocol 1.0 and 2.0: while the store is
-// restarted, slow and full. Whatever a sender has must be in the store, no more and no less.
+// Tests remote write 1.0 and 2.0 in both directions between our Prometheus and real 3.5, while the store restarts, is
+// slow and is overloaded. The store must end up with exactly the samples that each sender has.
 
 #include "oracle/processes.h"
 #include "oracle/raw_server.h"
@@ -12,9 +12,10 @@ using namespace halab::test;
 
 namespace remote_write_test {
 
-/// In front of a store: passes on what senders say, as slowly or as rudely as it is told.
+/// Forwards remote-write requests to a store, and can delay or reject them.
 class Middleman {
 public:
+    /// Slow delays each request by 300 ms. Overloaded rejects each with status 429 or 503.
     enum class Mood { Fair, Slow, Full };
 
     explicit Middleman(int store)
@@ -24,7 +25,7 @@ public:
 
     int port() const { return m_server.port(); }
     Mood mood = Mood::Fair;
-    int refused = 0, lost = 0, passed = 0; ///< requests; lost ones found no store
+    int refused = 0, lost = 0, passed = 0; ///< Request counters. A request is undelivered if the store is down.
 
 private:
     QByteArray answer(const RawRequest& request)
@@ -42,7 +43,7 @@ private:
         const auto given = http(m_store, "POST", "/api/v1/write", request.body, headers);
         ++(given.status == 0 ? lost : passed);
         if (given.status == 0)
-            return {}; // nobody there: the connection ends
+            return {}; // the store is down: close the connection
         QByteArray head = "HTTP/1.1 " + QByteArray::number(given.status) + " X\r\nConnection: close\r\n";
         for (const auto& [name, value] : given.headers)
             if (name.startsWith("X-Prometheus"))
@@ -54,7 +55,7 @@ private:
     RawServer m_server{[this](const RawRequest& request) { return answer(request); }};
 };
 
-/// A server of either kind, with a folder that outlives its process.
+/// A real Prometheus or ours, with a data directory that survives restarts.
 struct Server {
     bool isOurs = false;
     QByteArray configuration;
@@ -73,7 +74,8 @@ struct Server {
             isOurs ? ourProgram() : unpackedOriginals() + "/sid/usr/bin/prometheus", arguments);
     }
 
-    /// Times and values of the series that a selector finds, by their labels.
+    /// Returns the last ten minutes of samples matching `selector` as JSON, keyed by their labels without the external
+    /// ones.
     QMap<QString, QString> samples(const QByteArray& selector) const
     {
         const auto answer = http(port, "GET", "/api/v1/query?query=" + selector.toPercentEncoding() + "[10m]");
@@ -142,7 +144,7 @@ private Q_SLOTS:
             QVERIFY2(sender.program->isReady(sender.port), sender.program->why());
         QVERIFY(eventually([&] { return !store.samples("up").isEmpty(); }));
 
-        // Each state lasts for some requests of each sender.
+        // Each state lasts for several requests from each sender.
         const auto grows = [](const int& requests, int by) {
             const int wanted = requests + by;
             return eventually([&] { return requests >= wanted; });
@@ -160,7 +162,7 @@ private Q_SLOTS:
         QVERIFY(grows(middleman.passed, 8));
 
         for (int i = 0; i < 2; ++i) {
-            // What the sender has now, the store will have.
+            // The store must eventually have every sample that the sender has now.
             const auto wanted = senders[i].samples("{__name__=~\"up|scrape_.*|prometheus_tsdb_head_series\"}");
             QVERIFY(wanted.size() >= 6);
             const auto selector =
@@ -168,7 +170,7 @@ private Q_SLOTS:
             const auto isThere = [&] {
                 const auto got = store.samples(selector);
                 return std::ranges::all_of(wanted.keys(), [&](const QString& series) {
-                    return got.value(series).startsWith(wanted[series].chopped(1)); // it goes on meanwhile
+                    return got.value(series).startsWith(wanted[series].chopped(1)); // newer samples may follow
                 });
             };
             const bool isComplete = eventually(isThere);

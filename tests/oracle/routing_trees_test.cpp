@@ -1,5 +1,5 @@
-// `halab check`, `halab test notifications` and amtool must choose the same receivers in generated routing trees.
-// HALAB_CASES and HALAB_SEED ask for more trees, and for others.
+// Tests that `halab check`, `halab test notifications` and amtool choose the same receivers in generated routing trees.
+// HALAB_CASES sets the number of trees and HALAB_SEED the random seed.
 
 #include "base/text.h"
 #include "deploy/sources/source.h"

@@ -1,6 +1,7 @@
 #pragma once
 
-// The files of a sound pair, in which `{am1}` and its like become ports, and what is posted to its Alertmanagers.
+// Configuration templates for a healthy HA pair, and request bodies for its Alertmanagers. The test replaces
+// placeholders such as `{am1}` with ports.
 
 #include <QByteArray>
 #include <QDateTime>
@@ -51,7 +52,7 @@ scrape_configs:
 
 inline QByteArray timeText(const QDateTime& time) { return time.toString(Qt::ISODate).toLatin1(); }
 
-/// Of {a="b"}, for an hour.
+/// Returns the JSON of a one-hour silence that matches {a="b"}.
 inline QByteArray silence()
 {
     const auto now = QDateTime::currentDateTimeUtc();

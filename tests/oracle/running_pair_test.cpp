@@ -1,5 +1,6 @@
-// halab check on a pair that runs: real programs, asked through ports that note what is asked. A sound pair gets no
-// finding, and each fault that is planted is found by its own message. The pair's copy in the lab notifies as it does.
+// Tests `halab check` against a live HA pair of real programs, through proxies that record the requests. A healthy pair
+// gets no findings, and each injected fault gets its specific one. A lab copy of the cluster must notify as the pair
+// does.
 
 #include "oracle/cluster_signs.h"
 #include "oracle/forwarded_port.h"
@@ -17,7 +18,7 @@ using namespace halab::test::running_pair;
 
 namespace running_pair_test {
 
-/// Answers each notification with a status, as a receiver does, and keeps it.
+/// A webhook receiver that stores each request and responds with `status`.
 class Hook {
 public:
     Hook()
@@ -27,7 +28,7 @@ public:
             auto* socket = m_server.nextPendingConnection();
             QObject::connect(socket, &QTcpSocket::readyRead, socket, [this, socket, text = QByteArray()]() mutable {
                 text += socket->readAll();
-                if (!text.trimmed().endsWith('}')) // the rest is on its way
+                if (!text.trimmed().endsWith('}')) // the request is incomplete
                     return;
                 received << text;
                 socket->write("HTTP/1.1 " + status + "\r\nContent-Length: 0\r\nConnection: close\r\n\r\n");
@@ -49,7 +50,8 @@ private:
 class RunningPairTest : public QObject {
     Q_OBJECT
 
-    /// `before` becomes `after` in the files of this name, and is found by its own message.
+    /// A fault that is injected by replacing `before` with `after` in the files matching `filePattern`, and the finding
+    /// expected for it.
     struct Fault {
         const char *file = "", *before = "", *after = "", *rule, *says;
     };
@@ -64,10 +66,10 @@ private Q_SLOTS:
     }
     void cleanupTestCase() { endAll(); }
 
-    /// Through GET alone, and it changes nothing.
+    /// Also verifies that the check sends only GET requests and changes no state.
     void aSoundPairHasNoFinding()
     {
-        for (const int port : {m_p1, m_p2}) // until then there is little to be wrong
+        for (const int port : {m_p1, m_p2}) // most rules apply only once alerts were sent
             QVERIFY(eventually([&] { return metricSum(port, "prometheus_notifications_sent_total") > 0; }));
         QVERIFY2(eventually([&] { return found().isEmpty(); }, 120'000), m_said.constData());
         const auto before = state();
@@ -82,7 +84,7 @@ private Q_SLOTS:
         QVERIFY(count > 20);
     }
 
-    /// Faults that leave each other alone are planted together: each look at the pair takes its time.
+    /// Independent faults are injected together, because each run of the check is slow.
     void faults_data()
     {
         QTest::addColumn<Faults>("faults");
@@ -124,7 +126,7 @@ private Q_SLOTS:
         reload();
     }
 
-    /// An Alertmanager of another release that nobody has told of the others.
+    /// Adds an Alertmanager of another release that has no peers configured.
     void aMemberApart()
     {
         beginApart();
@@ -155,7 +157,7 @@ private Q_SLOTS:
         m_ports.at(1)->secondsAhead = 0;
     }
 
-    /// The others are judged all the same.
+    /// The finding must not reveal the password in the URL.
     void aServerThatIsDown()
     {
         const auto usual = m_asked;
@@ -165,7 +167,7 @@ private Q_SLOTS:
         m_asked = usual;
     }
 
-    /// One address is enough where the others can be found from it.
+    /// One address is enough if the other servers can be discovered from it.
     void theOthersAreFound()
     {
         const auto first = run(ourProgram(), {"check", "--fail-on=hint", address(m_p1)});
@@ -176,7 +178,8 @@ private Q_SLOTS:
             (all.out + all.err).constData());
     }
 
-    /// Who hears of a Prometheus that stops. The last test, since nobody starts it again.
+    /// Stops a Prometheus in both the pair and its lab copy, and expects one notification from each. Must run last,
+    /// because that server is not restarted.
     void theTwinNotifiesAsThePair()
     {
         for (const char* file : {"rules-a.yml", "rules-b.yml"})
@@ -200,14 +203,14 @@ private Q_SLOTS:
         };
         const auto inPair = [&] { return std::ranges::count_if(m_hook.received, isOfPair); };
         QVERIFY2(eventually([&] { return inTwin() > 0 && inPair() > 0; }), said.constData());
-        // An Alertmanager has had its turn for PeerDown when it notifies of an alert that it got later, and alone.
+        // Once an Alertmanager notifies about a later alert that only it received, its peer wait for PeerDown is over.
         for (const int port : {m_am1, m_am2}) {
             QVERIFY(eventually([&] { return isOfPair(http(port, "GET", "/api/v2/alerts").body); }));
             QCOMPARE(post(port, "/api/v2/alerts", "[" + alert("Later" + QByteArray::number(port)) + "]").status, 200);
         }
         for (const int port : {m_am1, m_am2})
             QVERIFY(eventually([&] { return m_hook.received.join().contains("Later" + QByteArray::number(port)); }));
-        // The twin says when an Alertmanager begins to wait for its turn, and what it then decides.
+        // The cluster copy prints when each peer wait starts, and the decision that follows.
         const auto hasTwinDecided = [&] {
             const auto waits = said.count("waits for its turn");
             return said.lastIndexOf("waits for its turn") >
@@ -223,7 +226,8 @@ private Q_SLOTS:
 private:
     static QString address(int port) { return "http://" + local(port); }
 
-    /// The servers of one release of Debian: 12 has 0.25 and 2.42, 13 has 0.28 and 2.53, and the next one 0.33 and 3.5.
+    /// Returns the path of `name` from the Debian release that has the given Alertmanager version. Debian 12 has 0.25
+    /// and Prometheus 2.42, Debian 13 has 0.28 and 2.53, and sid has 0.33 and 3.5.
     static QString program(const QString& name, const QString& alertmanager = comparedAlertmanager())
     {
         const auto folder = unpackedOriginals() + (alertmanager == "0.28" ? "/trixie/usr/bin" : "/sid/usr/bin");
@@ -325,7 +329,8 @@ private:
             post(port, "/-/reload", {});
     }
 
-    /// What halab check says of the pair, "rule: message" each. Its sockets go through this process.
+    /// Runs `halab check` and returns each finding as "rule: message". Keeps the event loop running, because the
+    /// requests pass through proxies in this process.
     QByteArrayList found()
     {
         QProcess process;
@@ -344,7 +349,7 @@ private:
 
     bool has(const char* rule, const char* says) { return missingOf({{.rule = rule, .says = says}}).isEmpty(); }
 
-    /// Which of them one look at the pair does not find.
+    /// Runs the check once and returns the expected findings that it did not report.
     QByteArrayList missingOf(const Faults& faults)
     {
         const auto all = found();
@@ -366,7 +371,7 @@ private:
         QVERIFY2(isFound, (missing.join('\n') + "\nis missing in\n" + m_said).constData());
     }
 
-    /// What somebody would have changed.
+    /// Returns the silences, configurations and flags of the servers, to detect modifications.
     QByteArrayList state() const
     {
         QByteArrayList out;
@@ -382,9 +387,10 @@ private:
     running_pair_test::Hook m_hook;
     int m_p1 = freePort(), m_p2 = freePort(), m_am1 = freePort(), m_am2 = freePort();
     int m_gossip1 = freePort(), m_gossip2 = freePort(), m_apartPort = 0;
-    QMap<QString, QByteArray> m_files; ///< as they should be
+    QMap<QString, QByteArray> m_files; ///< Configuration file contents, by file name.
     std::unique_ptr<Program> m_first, m_second, m_third, m_fourth, m_apart;
-    std::vector<std::unique_ptr<ForwardedPort>> m_ports; ///< of the two Prometheus, then of the two Alertmanagers
+    /// For the two Prometheus servers, then the two Alertmanagers.
+    std::vector<std::unique_ptr<ForwardedPort>> m_ports;
     QStringList m_asked;
     QByteArray m_said;
 };

@@ -1,7 +1,7 @@
 #pragma once
 
-// A pair of Alertmanagers, its receiver, and what happens to them: steps that each wait until something is true. Many
-// scenes play side by side.
+// A scripted scenario for testing `halab explain`: an Alertmanager pair, its receiver, and steps that each wait for a
+// condition. Many scenarios run concurrently.
 
 #include "oracle/explained_pair.h"
 #include "oracle/pager.h"
@@ -20,10 +20,10 @@ namespace halab::test {
 class Scene {
 public:
     using Mood = Pager::Mood;
-    /// `configuration`: for the port of the receiver; the second one has a configuration of its own where `other` is
-    /// one.
+    /// Builds an Alertmanager configuration for the receiver's port.
     using Configuration = std::function<QByteArray(int pager)>;
 
+    /// If `secondConfiguration` is empty, both members use `configuration`.
     Scene(const char* name, Mood mood, const Configuration& configuration, const Configuration& other = {})
         : name(name)
         , pager(std::move(mood))
@@ -31,13 +31,14 @@ public:
     {
     }
 
-    /// `what` completes "waits until …".
+    /// Appends a step that waits for `condition` and then runs `action`. `description` completes "waits until …".
     Scene& when(const char* what, std::function<bool()> holds, std::function<void()> act = {})
     {
         m_steps.push_back({.what = what, .holds = std::move(holds), .act = std::move(act)});
         return *this;
     }
-    /// Starts one Alertmanager after the other, and waits until both are a cluster.
+    /// Starts the Alertmanagers one after the other, and adds a step that runs `action` once they have formed a
+    /// cluster.
     Scene& startCluster(std::function<void()> act)
     {
         pair.launch(0);
@@ -47,7 +48,7 @@ public:
             "both are a cluster", [this] { return pair.isCluster(); }, std::move(act));
     }
     bool isOver() const { return m_steps.empty(); }
-    /// What it waits for, for a failure's message.
+    /// Returns the description of the step being waited for, or an empty array if finished. Used in failure messages.
     QByteArray waitsUntil() const { return m_steps.empty() ? QByteArray() : m_steps.front().what; }
 
     void goOn()
@@ -59,12 +60,13 @@ public:
                 act();
         }
         if (isOver())
-            pair.end(); // those that are over leave the machine to the others
+            pair.end(); // frees resources for the other scenarios
     }
 
     const char* name;
     Pager pager;
     ExplainedPair pair;
+    /// The JSON output of `halab explain`, set by runScenarios().
     QJsonArray stories;
 
 private:
@@ -77,7 +79,7 @@ private:
     std::deque<Step> m_steps;
 };
 
-/// All at the same time, until each is over. Only then are their logs explained.
+/// Runs all scenarios concurrently until they finish or time out, and only then runs `halab explain` on their logs.
 inline void play(const std::vector<std::unique_ptr<Scene>>& scenes, int milliseconds)
 {
     eventually(
@@ -91,7 +93,8 @@ inline void play(const std::vector<std::unique_ptr<Scene>>& scenes, int millisec
         scene->stories = scene->pair.stories();
 }
 
-/// The causes in stories of a group's job, sorted and each once, and how many notifications they account for.
+/// What `halab explain` reports for one job: the distinct causes, sorted, and how many notifications were accepted or
+/// have an uncertain outcome.
 struct Told {
     QStringList causes;
     int accepted = 0, uncertain = 0;

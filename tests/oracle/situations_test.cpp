@@ -1,5 +1,5 @@
-// Situations that people have, in a real Prometheus and in ours: what their rules and dashboards ask for has to be the
-// same, and so have the alerts with their texts.
+// Runs realistic monitoring setups in a real Prometheus and in ours. Rule and dashboard queries must return the same
+// results, and alerts must have the same labels and annotations.
 
 #include "oracle/exposition/body_server.h"
 #include "oracle/prometheus_pair.h"
@@ -32,7 +32,7 @@ class SituationsTest : public QObject {
         return QByteArray::fromStdString(out);
     }
 
-    /// The series of an answer with their values, whatever their order.
+    /// Returns the series and values of an instant query, sorted, or its error message.
     static QStringList valuesOf(int port, const std::string& question)
     {
         const auto answer =
@@ -74,7 +74,7 @@ private Q_SLOTS:
         m_server.serve(std::move(pages));
         const auto why = m_pair.start(configuration(), {});
         QVERIFY2(why.isEmpty(), why.constData());
-        // Targets come five seconds after the start, and rules need two rounds to see them.
+        // Targets appear five seconds after startup, and rules need two evaluations to see them.
         QVERIFY2(eventually([&] {
             return !alertsOf(m_pair.realPort).isEmpty() &&
                 alertsOf(m_pair.realPort).size() == alertsOf(m_pair.ourPort).size() &&

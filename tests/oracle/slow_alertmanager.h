@@ -1,6 +1,6 @@
 #pragma once
 
-// A stand-in for an Alertmanager that takes its time: it counts the alerts of each request, and answers after a while.
+// A fake Alertmanager that counts the alerts in each request and responds after a delay.
 
 #include <QHostAddress>
 #include <QJsonArray>
@@ -27,7 +27,6 @@ public:
     }
 
     int port() const { return m_server.serverPort(); }
-    /// How many each request had.
     const QList<qsizetype>& alerts() const { return m_alerts; }
     qsizetype sum() const
     {
@@ -36,6 +35,7 @@ public:
             all += count;
         return all;
     }
+    /// Returns the request line and headers of the first request.
     QByteArray firstHead() const { return m_firstHead; }
 
 private:

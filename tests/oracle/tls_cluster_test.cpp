@@ -1,4 +1,4 @@
-// One of ours and a real Alertmanager in a cluster that gossips over mutual TLS alone.
+// Tests a cluster of our Alertmanager and a real one that gossips only over mutual TLS.
 
 #include "oracle/cluster_signs.h"
 #include "support/certificates.h"
@@ -41,7 +41,8 @@ private Q_SLOTS:
 
         QCOMPARE(silence(ourWeb, "from-ours"), 200);
         QCOMPARE(silence(theirWeb, "from-theirs"), 200);
-        QCOMPARE(silence(ourWeb, "long-" + QByteArray(5000, 'x')), 200); // too large for a packet: by stream
+        // too large for a packet, so sent over a stream
+        QCOMPARE(silence(ourWeb, "long-" + QByteArray(5000, 'x')), 200);
         QCOMPARE(silence(theirWeb, "large-" + QByteArray(5000, 'x')), 200);
         QVERIFY(eventually([&] { return has(theirWeb, "from-ours") && has(ourWeb, "from-theirs"); }));
         QVERIFY(eventually([&] { return has(theirWeb, "long-xxxx") && has(ourWeb, "large-xxxx"); }));
@@ -68,6 +69,7 @@ private:
     {
         return http(web, "GET", "/api/v2/status").json()["cluster"]["peers"].toArray().size();
     }
+    /// Creates a silence with `comment` and returns the HTTP status code.
     static int silence(int web, const QByteArray& comment)
     {
         const QByteArray beginning = "{\"matchers\":[{\"name\":\"a\",\"value\":\"b\",\"isRegex\":false}],"

@@ -1,5 +1,5 @@
-// What people ask about, made with real Alertmanagers: `halab explain` names the cause, or says that the logs do not
-// tell. It never claims more notifications than came, nor fewer than may have come.
+// Reproduces common causes of duplicate or missing notifications with real Alertmanagers. `halab explain` must name the
+// cause or state that the logs are inconclusive, and its notification counts must be consistent with what arrived.
 
 #include "oracle/explained_faults.h"
 #include "oracle/explained_matters.h"
@@ -11,7 +11,7 @@ class TwoNotificationsTest : public QObject {
     Q_OBJECT
 
 private Q_SLOTS:
-    /// All situations, side by side.
+    /// Runs all scenarios concurrently.
     void initTestCase()
     {
         if (installed("prometheus-alertmanager").isEmpty() || !QFileInfo::exists(ourProgram()))
@@ -45,7 +45,8 @@ private Q_SLOTS:
         QVERIFY2(matter.came < 0 || received == matter.came, why(scene, matter.job));
         const Told told(scene.stories, matter.job);
         QVERIFY2(told.causes.join(' ') == matter.causes, why(scene, matter.job));
-        // Two routes or alerts share a notification; more of the last ones are on their way when both end.
+        // Skip jobs whose notifications span two routes or alerts, and jobs that may have notifications in flight when
+        // the pair is killed.
         if (const QByteArrayList others{"twice", "pair", "never", "long"}; !others.contains(matter.job))
             QVERIFY2(received >= told.accepted && received <= told.accepted + told.uncertain, why(scene, matter.job));
     }
@@ -75,7 +76,7 @@ private:
             local(pager).toUtf8() + "/app'}]}]\n";
     }
 
-    /// What is told of a group's job.
+    /// Returns diagnostics for a failed check on `job`. The pointer is valid until the next call.
     const char* why(Scene& scene, const QString& job = "app")
     {
         m_why = "it waits until " + scene.waitsUntil() + "\n" + scene.pair[0].log();

@@ -1,5 +1,5 @@
-// A store with --replicas=dedup beside the real VictoriaMetrics: both get the same requests of remote write, and have
-// to show the same samples.
+// Sends the same remote-write requests to our store with --replicas=dedup and to real VictoriaMetrics, and tests that
+// both return the same samples.
 
 #include "oracle/processes.h"
 #include "support/lone_store.h"
@@ -10,9 +10,10 @@
 class VictoriaMetricsTest : public QObject {
     Q_OBJECT
 
-    using Series = QMap<QString, QStringList>; ///< "time:value" by the labels `case` and `replica`
+    /// Maps the values of the labels `case` and `replica` to "time:value" samples.
+    using Series = QMap<QString, QStringList>;
 
-    /// What two replicas send that scrape every 2 s, in the order in which it arrives.
+    /// Returns the write requests of two replicas that scrape every 2 s, in order of arrival.
     static std::vector<std::string> requests(std::int64_t zero)
     {
         namespace wire = halab::test::wire;
@@ -75,7 +76,7 @@ private Q_SLOTS:
     void bothShowTheSameSamples_data()
     {
         QTest::addColumn<QString>("interval");
-        QTest::addColumn<int>("equal"); ///< samples of the series that both replicas write
+        QTest::addColumn<int>("equal"); ///< Expected sample count of the series that both replicas write.
         QTest::newRow("off") << "0s" << 120;
         QTest::newRow("the scrape interval") << "2s" << 60;
         QTest::newRow("too short") << "1s" << 120;
@@ -104,11 +105,11 @@ private Q_SLOTS:
             QVERIFY2(test::http(port, "POST", "/api/v1/write", body).status == 204, real.why());
         }
         const auto shown = ofOurs(ours.query("m[10m]", zero + 300'000));
-        QCOMPARE(shown.size(), 5); // replicas with other labels stay two series
+        QCOMPARE(shown.size(), 5); // replicas with different labels remain two series
         QTEST(int(shown["equal labels a"].size()), "equal");
 
         Series exported;
-        const auto isTheSame = [&] { // it shows what it has accepted a moment later
+        const auto isTheSame = [&] { // VictoriaMetrics exposes accepted samples with a delay
             test::http(port, "GET", "/internal/force_flush");
             exported = ofTheirs(test::http(port, "GET", "/api/v1/export?match[]=m").body);
             return exported == shown;

@@ -1,6 +1,6 @@
-// Random configurations whose parts are shared by merge keys, put to our readers and to the real servers: verdict,
-// message and effective configuration must be the same. A failure names its seed (HALAB_SEED repeats it; HALAB_CASES
-// sets how many cases).
+// Loads random configurations with YAML merge keys in our parsers and in the real servers. The verdict, error message
+// and effective configuration must match. A failure prints its seed; HALAB_SEED reproduces it, and HALAB_CASES sets the
+// number of cases.
 
 #include "oracle/check_config.h"
 #include "oracle/config_random.h"
@@ -13,7 +13,7 @@ using namespace halab::test;
 
 namespace yaml_merge {
 
-/// A real Prometheus that is given one configuration after the other.
+/// A real Prometheus process that is reloaded with each configuration under test.
 class RealPrometheus {
 public:
     RealPrometheus()
@@ -27,7 +27,7 @@ public:
     bool isReady() const { return m_isReady; }
     QString path() const { return m_folder.filePath("prometheus.yml"); }
 
-    /// The effective configuration, or what is wrong with it.
+    /// Reloads with `text` and returns the effective configuration or the error message.
     QString answer(const QByteArray& text)
     {
         writeFile(path(), text);
@@ -48,6 +48,7 @@ private:
     bool m_isReady = false;
 };
 
+/// Parses `text` with our parser and returns the effective configuration or the error message.
 QString ourAnswer(const QByteArray& text, const QString& path)
 {
     const auto config = prometheus::readConfig(text.toStdString(), path.toStdString(), prometheus::usualRelease());
@@ -108,6 +109,7 @@ private Q_SLOTS:
     }
 
 private:
+    /// Returns `details` prefixed with the seed. The pointer is valid until the next call.
     const char* context(const QByteArray& what)
     {
         m_context = "seed " + QByteArray::number(m_seed) + "\n" + what;

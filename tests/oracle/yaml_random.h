@@ -1,6 +1,6 @@
 #pragma once
 
-// Random configurations that share parts by anchors and merge keys, from a seed: the same seed, the same texts.
+// Generates random configurations that use YAML anchors and merge keys. The output is deterministic for a given seed.
 
 #include <QByteArray>
 #include <QByteArrayList>
@@ -12,18 +12,20 @@
 
 namespace halab::test {
 
-// Left out: `location` of a time interval, behind which the original prints the next map on one line.
+// The `location` of a time interval is omitted, because upstream prints the map that follows it on one line.
 
-/// What a map of a configuration may hold. `$name` in a value stands for a map of that kind.
+/// The keys and candidate values of one kind of YAML map. `$name` in a value expands to a generated map of the kind
+/// `name`.
 struct MapKind {
     struct Key {
         const char* name;
         QByteArrayList values;
-        int percent = 25; ///< how often it is there
+        int percent = 25; ///< Probability that the key is present.
     };
     std::vector<Key> keys;
 };
 
+/// Schemas by kind name. The root map has the kind "top".
 using MapKinds = std::map<QByteArray, MapKind>;
 
 class RandomMerges {
@@ -34,7 +36,8 @@ public:
     {
     }
 
-    /// A map of kind "top" in flow style, a line a member, so that places in complaints can be told apart.
+    /// Generates a map of the kind "top" in flow style. Each member has its own line, so that error locations are
+    /// distinguishable.
     QByteArray text()
     {
         m_anchors.clear();
@@ -57,11 +60,11 @@ private:
         while (chance(depth == 0 ? 10 : 35))
             members.insert(number(static_cast<int>(members.size()) + 1), merge(kind, depth));
         if (!members.isEmpty() && chance(1))
-            members << QByteArray(pick(members)); // twice
+            members << QByteArray(pick(members)); // a duplicate key
         if (chance(1))
             members.insert(number(static_cast<int>(members.size()) + 1), pick(QByteArrayList{"foo: 1", "'<<': {}"}));
         if (!anchor.isEmpty())
-            m_anchors[kind] << anchor; // only now: a map cannot name itself
+            m_anchors[kind] << anchor; // added last, because a map cannot refer to itself
         return (anchor.isEmpty() ? "" : "&" + anchor + " ") + "{" + members.join(",\n") + "}";
     }
 
@@ -79,6 +82,7 @@ private:
         return "<<: [" + several.join(", ") + "]";
     }
 
+    /// Returns `text` with each `$name` replaced by a generated map of that kind.
     QByteArray value(QByteArray text, int depth)
     {
         for (qsizetype at = text.indexOf('$'); at >= 0; at = text.indexOf('$', at)) {
@@ -95,7 +99,7 @@ private:
 
     std::mt19937 m_random;
     const MapKinds& m_kinds;
-    std::map<QByteArray, QByteArrayList> m_anchors; ///< by kind
+    std::map<QByteArray, QByteArrayList> m_anchors; ///< Anchors defined so far, by map kind.
     int m_names = 0;
 };
 

@@ -1,7 +1,7 @@
-// Configurations with small damages, with other ends of lines and in other encodings: our reader and the original's
-// library must accept the same, and refuse almost all else in the same words. (Two faults may be found in another
-// order, and a colon right before a bracket is a fault of its own to libyaml.) HALAB_SEED and HALAB_CASES as in
-// config_random.
+// Tests configurations with small corruptions, unusual line endings and other encodings. Our parser and upstream's YAML
+// library must accept the same files, and reject nearly all others with the same message. (They may find two errors in
+// a different order, and libyaml treats a colon directly before a bracket as a separate error.) HALAB_SEED sets the
+// seed and HALAB_CASES the number of cases.
 
 #include "oracle/check_config.h"
 #include "oracle/config_random.h"
@@ -55,6 +55,7 @@ constexpr char ruleFile[] = "groups:\n"
                             "  - <<: *r\n"
                             "    alert: B # second\n";
 
+/// Corrupts YAML text with random deletions, truncations and insertions.
 class Damage {
 public:
     explicit Damage(std::uint32_t seed)
@@ -98,7 +99,8 @@ QByteArray encoded(const QByteArray& text, QStringConverter::Encoding encoding)
     return encoder(QString::fromUtf8(text));
 }
 
-/// What one accepts and the other does not; `otherWords` counts what they refuse differently.
+/// Returns a report of the texts that only one of amtool and our parser accepts. Increments `messageMismatches` for
+/// each text on which their messages differ.
 QByteArray verdictsOf(const std::vector<QByteArray>& texts, int& otherWords)
 {
     const QTemporaryDir folder;
@@ -164,7 +166,7 @@ private Q_SLOTS:
         std::vector<QByteArray> texts;
         for (int i = 0; i < RandomConfig::cases(1200); ++i) {
             auto text = damage.damaged(alertmanagerFile);
-            if (!text.contains("!a,")) // a comma ends this tag for libyaml, and not for Go
+            if (!text.contains("!a,")) // a comma ends this tag in libyaml, but not in go-yaml
                 texts.push_back(std::move(text));
         }
         int otherWords = 0;
@@ -175,7 +177,7 @@ private Q_SLOTS:
             ("seed " + QByteArray::number(m_seed) + ": " + QByteArray::number(otherWords)).constData());
     }
 
-    /// These go through version 3 of the library, whose words differ more: only the verdict is compared.
+    /// Upstream parses rule files with go-yaml v3, whose messages differ more, so only acceptance is compared.
     void damagedRulesAreJudgedAlike()
     {
         if (installed("promtool").isEmpty())
@@ -185,7 +187,7 @@ private Q_SLOTS:
         for (int i = 0; i < RandomConfig::cases(1200) / 20; ++i) {
             const auto text = damage.damaged(ruleFile);
             if (text.contains("expr: !!"))
-                continue; // the original does not look at what a tag says of an expression
+                continue; // upstream ignores a tag on an expression
             writeFile(file, text);
             const auto theirs = run(installed("promtool"), {"check", "rules", file});
             const auto ours = prometheus::readRuleFile(

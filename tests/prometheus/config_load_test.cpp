@@ -1,4 +1,4 @@
-// prometheus.yml and the rule files that it names, as a server finds them at its start.
+// Tests how a server loads prometheus.yml and the files that it references at startup.
 
 #include "bench.h"
 #include "host/vocabulary.h"
@@ -12,11 +12,11 @@ class ConfigLoadTest : public QObject {
     Q_OBJECT
 
 private Q_SLOTS:
-    /// Go's path/filepath decides what a pattern is; with one that is none the original does not start.
+    /// Patterns follow Go's path/filepath syntax. Upstream does not start if one is malformed.
     void patternsOfRuleFiles_data()
     {
         QTest::addColumn<QString>("pattern");
-        QTest::addColumn<int>("groups"); // -1: refused
+        QTest::addColumn<int>("groups"); // -1 if the pattern is rejected
         const auto row = [](const char* pattern, int groups) { QTest::newRow(pattern) << pattern << groups; };
         row("a.yml", 1);
         row("*.yml", 2);
@@ -55,11 +55,11 @@ private Q_SLOTS:
                 "error retrieving rule files for " + config->ruleFiles.front() + ": syntax error in pattern");
     }
 
-    /// Jobs may stand in files of their own; their paths are seen from there.
+    /// Relative paths in a scrape_config_files file are resolved against that file's directory.
     void jobsOfOtherFiles_data()
     {
         QTest::addColumn<QString>("file");
-        QTest::addColumn<QString>("error"); ///< empty = its job is the second
+        QTest::addColumn<QString>("error"); ///< Empty if the file's job loads as the second job.
         QTest::newRow("a job") << "scrape_configs: [{job_name: b, file_sd_configs: [{files: [t.json]}]}]\n"
                                << "";
         QTest::newRow("a name twice")
@@ -98,11 +98,11 @@ private Q_SLOTS:
         QVERIFY(prometheus::printConfig(*config, traits).find("job_name: b") == std::string::npos);
     }
 
-    /// Both servers of a pair would have the same label, without a word.
+    /// Without the warning, both servers of a pair would silently get the same label.
     void variablesThatStayAsTheyAreWritten_data()
     {
         QTest::addColumn<QString>("value");
-        QTest::addColumn<bool>("isExpanded"); ///< by the feature, or by 3.5 without it
+        QTest::addColumn<bool>("isExpanded"); ///< Expanded by the feature flag, or by default in 3.5.
         QTest::addColumn<bool>("isTold");
         QTest::newRow("a variable") << "${HOSTNAME}" << false << true;
         QTest::newRow("with the feature") << "${HOSTNAME}" << true << false;

@@ -1,6 +1,7 @@
 #pragma once
 
-// A discovery manager alone in the simulated world, and what it hands on.
+// A test fixture that runs a discovery manager on its own in a simulated world, and records the target updates that it
+// publishes.
 
 #include "bench.h"
 #include "prometheus/discovery/discovery.h"
@@ -9,7 +10,8 @@
 
 namespace halab::test {
 
-/// A target as DiscoveryBench::targets() has it: `address {PREFIXa="1", PREFIXb="2"}`, from "a=1" and "b=2".
+/// Formats a target as DiscoveryBench::targets() does: the labels "a=1" and "b=2" give `address {PREFIXa="1",
+/// PREFIXb="2"}`.
 inline QString meta(const QString& address, const QString& prefix, const QStringList& labels)
 {
     QStringList out;
@@ -37,7 +39,7 @@ public:
 
     Host& host() { return *bench.world->host("prometheus"); }
 
-    /// One job that wants these.
+    /// Configures a single job, "node", that uses `discoveries`.
     void want(const prometheus::Discoveries& discoveries)
     {
         std::map<std::string, prometheus::WantedTargets> jobs;
@@ -45,7 +47,7 @@ public:
         manager->apply(jobs);
     }
 
-    /// What a job was last given: `address {labels}`, sorted.
+    /// Returns the job's targets from the latest update as sorted `address {labels}` lines.
     QStringList targets(const std::string& job = "node") const
     {
         QStringList out;

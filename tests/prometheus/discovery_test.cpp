@@ -1,4 +1,4 @@
-// Targets that come from files and servers.
+// Tests file-based and HTTP service discovery.
 
 #include "discovery_bench.h"
 #include "host/vocabulary.h"
@@ -42,7 +42,7 @@ private Q_SLOTS:
         bench.bench.pass(6s);
         QCOMPARE(bench.targets(), QStringList(first));
 
-        // A new file, of the other kind, is there within five seconds.
+        // A new file, in YAML this time, is picked up within five seconds.
         QVERIFY(bench.host().disk().replace("targets/b.yml", "- targets: ['node-2:9100', 'node-3:9100']\n"));
         bench.bench.pass(5s);
         QCOMPARE(bench.targets(),
@@ -53,14 +53,14 @@ private Q_SLOTS:
         QCOMPARE(found->fieldText("targets"), std::string("node-2:9100, node-3:9100"));
         QCOMPARE(found->fieldText("job"), std::string("node"));
 
-        // What cannot be read changes nothing.
+        // A malformed file leaves its previous targets in place.
         QVERIFY(bench.host().disk().replace("targets/a.json", "[{"));
         bench.bench.pass(5s);
         QCOMPARE(bench.targets().size(), 3);
         QVERIFY(bench.bench.find(kind::discoveryFailed, "error", "unexpected end of JSON input"));
         QVERIFY(bench.metrics.write().find("prometheus_sd_file_read_errors_total 1\n") != std::string::npos);
 
-        // An empty list and a removed file take their targets.
+        // Emptying or removing a file removes its targets.
         QVERIFY(bench.host().disk().replace("targets/a.json", noNode));
         QVERIFY(bench.host().disk().remove("targets/b.yml"));
         bench.bench.pass(5s);
@@ -79,8 +79,8 @@ private Q_SLOTS:
     void readsLists_data()
     {
         QTest::addColumn<QByteArray>("text");
-        QTest::addColumn<QString>("error"); ///< empty = it is taken
-        // What Prometheus 2.42 says of them.
+        QTest::addColumn<QString>("error"); ///< Empty if the list is valid.
+        // The messages are those of Prometheus 2.42.
         QTest::newRow("keys in any case") << QByteArray(R"([{"Targets": ["a"], "LABELS": {"b": null}}])") << "";
         QTest::newRow("nothing") << QByteArray("null") << "";
         QTest::newRow("number") << QByteArray(R"([{"targets": [1]}])")
@@ -117,7 +117,8 @@ private Q_SLOTS:
         QCOMPARE(read->front().targets, (std::vector<std::string>{"a", "b"}));
         QVERIFY(readYamlTargets("", "t.yml", false));
         QVERIFY(!readYamlTargets("- targets: [a]\n  labels: {a-b: c}\n", "t.yml", false));
-        QVERIFY(readYamlTargets("- targets: [a]\n  labels: {a-b: c}\n", "t.yml", true)); // as since 3.0
+        // UTF-8 label names, as in 3.0 and later
+        QVERIFY(readYamlTargets("- targets: [a]\n  labels: {a-b: c}\n", "t.yml", true));
         const auto wrong = readYamlTargets("- targets: [x]\n  foo: 1\n", "t.yml", false);
         QVERIFY(!wrong);
         QVERIFY(
@@ -138,7 +139,7 @@ private Q_SLOTS:
         QCOMPARE(page.requests[0].headers.value("X-Prometheus-Refresh-Interval-Seconds"), std::string("10"));
         QCOMPARE(page.requests[0].headers.value("Accept"), std::string("application/json"));
 
-        // Whatever goes wrong leaves the last answer in force.
+        // After any failure, the last valid response stays in effect.
         page.body = noNode;
         page.status = 500;
         bench.bench.pass(10s);
@@ -156,7 +157,7 @@ private Q_SLOTS:
         QCOMPARE(bench.targets(), QStringList());
     }
 
-    /// Two jobs with the same source ask once, and a reload forgets nothing of sources that stay.
+    /// Two jobs with the same source send one request, and a reload retains the targets of unchanged sources.
     void sharesSourcesAndKeepsThem()
     {
         DiscoveryBench bench;

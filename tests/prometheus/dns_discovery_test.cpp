@@ -1,4 +1,4 @@
-// Targets behind names: from name servers, and in a lab without one from the lab.
+// Tests DNS service discovery, against a name server and against the host names of a lab that has none.
 
 #include "discovery_bench.h"
 #include "host/vocabulary.h"
@@ -18,7 +18,7 @@ Discoveries behind(const std::string& name, const std::string& type, long long p
     return out;
 }
 
-/// A name server on a host of its own, that the bench's Prometheus asks.
+/// A DNS server on its own simulated host. It registers itself in the resolv.conf of the fixture's Prometheus.
 class NameServer {
 public:
     explicit NameServer(DiscoveryBench& bench)
@@ -106,14 +106,13 @@ private Q_SLOTS:
             std::string(
                 "could not resolve \"members\": all servers responded with errors to at least one search domain"));
 
-        // That there is no such name is an answer.
+        // NXDOMAIN is a valid response, so it removes the targets.
         server.isSilent = false;
         server.records.clear();
         bench.bench.pass(20s);
         QCOMPARE(bench.targets(), QStringList());
     }
 
-    /// Without a name server a lab's own names answer.
     void knowsTheLabsHosts()
     {
         DiscoveryBench bench;

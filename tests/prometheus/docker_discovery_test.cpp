@@ -1,4 +1,4 @@
-// Targets among the containers of a Docker daemon. The answers are in the form of its API.
+// Tests Docker service discovery with responses in the format of the Docker API.
 
 #include "discovery_bench.h"
 #include "host/vocabulary.h"
@@ -30,7 +30,7 @@ class DockerDiscoveryTest : public QObject {
 private Q_SLOTS:
     void readsContainers_data()
     {
-        QTest::addColumn<bool>("isNew"); ///< as since 3.0
+        QTest::addColumn<bool>("isNew"); ///< Selects the behaviour of 3.0 and later.
         QTest::addColumn<QStringList>("addresses");
         QTest::newRow("2.42") << false << QStringList{"172.18.0.2:80", "172.19.0.2:80", "myself"};
         QTest::newRow("3.5") << true << QStringList{"172.19.0.2:80", "172.19.0.2:99", "myself"};
@@ -94,7 +94,7 @@ private Q_SLOTS:
         QCOMPARE(bench.targets(), known);
     }
 
-    /// The socket of a daemon is this machine's, and no lab's.
+    /// The Docker socket belongs to the real machine, so a lab must not reach it.
     void findsNoSocketInALab()
     {
         DiscoveryBench bench;

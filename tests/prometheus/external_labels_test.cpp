@@ -1,4 +1,4 @@
-// Variables of the environment in external labels: Go's os.Expand, with a dollar for two.
+// Tests environment variable expansion in external labels, which follows Go's os.Expand with "$$" for a literal "$".
 
 #include "host/world.h"
 #include "prometheus/config/external_labels.h"
@@ -15,7 +15,7 @@ private Q_SLOTS:
     {
         QTest::addColumn<std::string>("text");
         QTest::addColumn<std::string>("value");
-        QTest::addColumn<std::string>("missing"); // what the log names as empty
+        QTest::addColumn<std::string>("missing"); // the variables logged as empty
         const auto row = [](const char* text, const char* value, const char* missing = "") {
             QTest::newRow(text) << std::string(text) << std::string(value) << std::string(missing);
         };

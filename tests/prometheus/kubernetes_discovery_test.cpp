@@ -1,4 +1,4 @@
-// Targets among the objects of a cluster. The API's answers are in the form that Kubernetes documents.
+// Tests Kubernetes service discovery with responses in the documented format of the Kubernetes API.
 
 #include "discovery_bench.h"
 #include "host/vocabulary.h"
@@ -25,13 +25,13 @@ std::string pod(const QString& name, const QString& ip)
     return podForm.arg(name, ip).replace('\n', "").toStdString();
 }
 
-/// A line of a watch.
+/// Returns one event line of a watch response.
 std::string watchLine(const QString& type, const std::string& object)
 {
     return lineForm.arg(type, QString::fromStdString(object)).toStdString() + "\n";
 }
 
-/// An API server that lists pods and holds each watch until the test has something to tell.
+/// A fake API server that lists pods, and holds each watch request open until finishWatch() is called.
 class ClusterApi {
 public:
     explicit ClusterApi(Bench& bench)
@@ -50,15 +50,16 @@ public:
             }));
     }
 
-    /// Ends the newest watch with these lines.
+    /// Completes the most recent watch request with `events` as its body.
     void tell(const std::string& events, int code = 200)
     {
         answer(m_watches.back(), code, events);
         m_watches.pop_back();
     }
 
+    /// The items of the pod list, as comma-separated JSON objects.
     std::string pods;
-    std::string forbidden; ///< a namespace that nobody may read
+    std::string forbidden; ///< List requests for this namespace get status 403.
     int status = 200;
     std::vector<std::string> asked;
 
@@ -118,7 +119,8 @@ private Q_SLOTS:
         QVERIFY(bench.bench.find(kind::targetsGone, "targets", "10.0.0.1:9102"));
     }
 
-    /// 410: the server has forgotten what followed; the list is asked for anew.
+    /// Status 410 means that the server no longer has the watched resource version, so the objects must be listed
+    /// again.
     void listsAnewWhereTheServerHasForgotten_data()
     {
         QTest::addColumn<QByteArray>("answer");
@@ -163,7 +165,7 @@ private Q_SLOTS:
         QCOMPARE(bench.targets().size(), 0);
     }
 
-    /// The account may read one of two namespaces.
+    /// The service account may read only one of the two namespaces.
     void aForbiddenNamespaceHidesNoOther()
     {
         DiscoveryBench bench;
@@ -178,7 +180,7 @@ private Q_SLOTS:
         QVERIFY(bench.bench.find(kind::discoveryFailed, "error", "pods is forbidden"));
     }
 
-    /// A DNS server has its port twice, once for each protocol.
+    /// A DNS pod declares its port twice, once for each protocol.
     void aPortHasTheEndpointsProtocol()
     {
         const auto object = [](const char* text) { return *json::parse(text); };

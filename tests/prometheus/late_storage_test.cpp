@@ -1,4 +1,5 @@
-// Late samples on disk: they have a log of their own beside the write-ahead log, and a start brings them back.
+// Tests the persistence of out-of-order samples. They are written to their own log (the WBL) next to the write-ahead
+// log, and replayed at startup.
 
 #include "exposition/registry.h"
 #include "host/world.h"
@@ -85,7 +86,7 @@ private Q_SLOTS:
         QCOMPARE(count(), std::size_t(4));
         QVERIFY(!host().disk().list("data/wbl").empty());
         kill();
-        start(0s); // also where late samples are taken no more
+        start(0s); // replayed even if out-of-order samples are no longer accepted
         QCOMPARE(count(), std::size_t(4));
         QCOMPARE(put(now - 10 * minuteLong - 1), tsdb::AppendOutcome::OutOfOrder);
         QVERIFY(m_metrics->write().find("prometheus_tsdb_head_out_of_order_samples_appended_total 3\n") !=
@@ -98,7 +99,6 @@ private Q_SLOTS:
         QVERIFY(host().disk().list("data/wbl").empty());
     }
 
-    /// What retention drops leaves this log, too.
     void forgetsWhatIsOld()
     {
         start(30min);

@@ -1,4 +1,5 @@
-// Letters beyond ASCII in labels: both servers of a pair must write them alike, whatever program each is.
+// Tests non-ASCII characters in labels. Both servers of a pair must produce the same labels, whether each is upstream's
+// or ours.
 
 #include "prometheus/relabel/relabel.h"
 #include "prometheus/template/expander.h"
@@ -49,7 +50,7 @@ private Q_SLOTS:
         QCOMPARE(QString::fromStdString(std::string(labels.get("lower"))), lower);
     }
 
-    /// Each text as promtool of the release expands it.
+    /// The expected texts are the output of each release's promtool.
     void templates_data()
     {
         QTest::addColumn<QString>("text");

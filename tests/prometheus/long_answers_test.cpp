@@ -1,4 +1,4 @@
-// Long answers are written beside the node's thread: who asks for little afterwards is answered before them.
+// Tests that large responses are serialized on a worker thread, so that a later small request is served first.
 
 #include "host/http/client.h"
 #include "host/world.h"
@@ -13,7 +13,7 @@ using namespace std::chrono_literals;
 
 namespace halab::test::long_answers {
 
-/// So many that their answer is a long one.
+/// Returns a remote-write body with enough series to make query responses large.
 std::string manySeries(std::int64_t t)
 {
     std::string message;
@@ -40,7 +40,8 @@ private Q_SLOTS:
         const auto world = makeSimulatedWorld();
         auto& host = world->addHost({.name = "p", .mountedFiles = {{"prometheus.yml", "global: {}\n"}}});
         http::Client client(world->addHost({.name = "student"}));
-        http::Client writer(world->addHost({.name = "writer"})); // whose connection nobody else finds open
+        // separate, so that no query reuses its open connection
+        http::Client writer(world->addHost({.name = "writer"}));
         prometheus::Options options{prometheus::usualRelease()};
         options.webListenAddresses = {":9090"};
         options.enableRemoteWriteReceiver = true;
@@ -61,7 +62,7 @@ private Q_SLOTS:
         ask("many", "/api/v1/write", halab::test::long_answers::manySeries(unixMilliseconds(world->now())));
         QVERIFY(world->runUntil([&] { return order.size() == 1; }, 10s));
         order.clear();
-        // More than are written at a time.
+        // Request more responses than can be serialized concurrently.
         for (const char* name : {"1", "2", "3", "4", "5", "6"})
             ask(name, path.toStdString());
         ask("little", "/-/healthy");

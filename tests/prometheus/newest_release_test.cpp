@@ -1,4 +1,5 @@
-// Prometheus 3.13 and what comes later. The right values were read in the source, not seen.
+// Tests the emulation of Prometheus 3.13 and later. Expected values come from reading upstream's source, not from
+// running it.
 
 #include "bench.h"
 #include "host/vocabulary.h"
@@ -45,14 +46,14 @@ private Q_SLOTS:
         }
         for (const char* word : {"3.7", "3.13", "3.", "3.017", "3.170", "-3.17", "3.17.0", "latest", ""})
             QVERIFY2(!namesLaterRelease(word), word);
-        QCOMPARE(newestComparedRelease().name, std::string_view("3.5")); // on which recordings rely
+        QCOMPARE(newestComparedRelease().name, std::string_view("3.5")); // recordings depend on this
     }
 
     static void keys_data()
     {
         QTest::addColumn<QString>("release");
         QTest::addColumn<QString>("yaml");
-        QTest::addColumn<QString>("part"); // of the printed form, or of the error
+        QTest::addColumn<QString>("part"); // expected substring of the printed configuration or the error
         const auto row = [](const char* release, const char* yaml, const char* part) {
             QTest::addRow("%s %s", release, yaml) << release << yaml << part;
         };

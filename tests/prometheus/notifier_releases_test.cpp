@@ -1,5 +1,5 @@
-// The way of alerts to the Alertmanagers, by release: how many go at once, what a stop does to those that wait, and
-// what is counted.
+// Tests how each release sends alerts to Alertmanagers: the batch size, what happens to queued alerts on shutdown, and
+// the notifier's metrics.
 
 #include "bench.h"
 #include "host/vocabulary.h"
@@ -20,7 +20,7 @@ std::string manySeries()
     return page;
 }
 
-/// With these alertmanagers blocks.
+/// Returns configuration files that fire one alert per series. `blocks` holds the entries of alerting.alertmanagers.
 std::map<std::string, std::string> manyAlerts(const std::string& blocks)
 {
     return {{"prometheus.yml",
@@ -59,6 +59,7 @@ std::size_t sum(const std::vector<std::size_t>& counts)
 class NotifierReleasesTest : public QObject {
     Q_OBJECT
 
+    /// Returns the value of a series on the server's /metrics, or -1 if it is absent.
     static double metric(Bench& bench, const QString& name)
     {
         const QString page = "\n" + QString::fromStdString(bench.ask("p", "/metrics").body);
@@ -66,7 +67,7 @@ class NotifierReleasesTest : public QObject {
         return at < 0 ? -1 : page.mid(at + name.size() + 2).section('\n', 0, 0).toDouble();
     }
 
-    /// Until the first alerts have come.
+    /// Runs until `page` receives its first request. Returns false on timeout.
     static bool awaitAlerts(Bench& bench, const Page& page)
     {
         bench.world->runUntil([&] { return !page.requests.empty(); }, 60s);
@@ -125,7 +126,7 @@ private Q_SLOTS:
         QCOMPARE(alertsIn(alertmanager), std::vector<std::size_t>(6, 100));
     }
 
-    /// An address that makes no URL stays in the list, and each request to it is an error.
+    /// An address that forms no valid URL stays in the list, and each request to it counts as an error.
     void anImpossibleAlertmanager()
     {
         Bench bench;
@@ -139,7 +140,8 @@ private Q_SLOTS:
         QVERIFY(bench.find(kind::alertPostFailed, "error", "parse \"" + url + "\": invalid URL escape \"%7B\""));
     }
 
-    /// One of two blocks answers 500: until 3.3 somebody had the alerts, and that was enough.
+    /// One of two Alertmanager sets responds with 500. Until 3.3, alerts did not count as dropped if any set accepted
+    /// them.
     void whatCountsAsDropped_data()
     {
         QTest::addColumn<QByteArray>("release");
@@ -189,7 +191,7 @@ private Q_SLOTS:
         QTEST(metric(bench, "prometheus_notifications_dropped_total"), "dropped");
     }
 
-    /// 2.x waits for discovery to speak again.
+    /// After a reload, 2.x has no Alertmanagers until the next discovery update.
     void aReloadAndTheKnownOnes_data()
     {
         QTest::addColumn<QByteArray>("release");

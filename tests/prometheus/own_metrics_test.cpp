@@ -1,5 +1,4 @@
-// What a Prometheus says of itself: ready-made rules and dashboards about it find their series, and these tell the
-// truth.
+// Tests Prometheus's own metrics: the series that common rules and dashboards use must exist and have correct values.
 
 #include "bench.h"
 #include "support/registry.h"
@@ -73,7 +72,7 @@ private Q_SLOTS:
         QVERIFY(!m_bench->query("p", series.toStdString() + "{job='itself'}").isEmpty());
     }
 
-    /// What came with a release is there from then on.
+    /// A family is exposed by the release that introduced it and by all later ones.
     void familiesOfAPage_data()
     {
         QTest::addColumn<QString>("family");
@@ -88,7 +87,7 @@ private Q_SLOTS:
         row("prometheus_remote_read_handler_queries", 305);
         row("prometheus_rule_group_last_rule_duration_sum_seconds", 305);
         row("prometheus_tsdb_wal_record_bytes_saved_total", 305);
-        row("prometheus_tsdb_out_of_order_wbl_segment_current", 0); // with a window for late samples
+        row("prometheus_tsdb_out_of_order_wbl_segment_current", 0); // requires an out-of-order time window
         row("prometheus_wal_watcher_records_read_total", 0);
     }
     void familiesOfAPage()
@@ -110,7 +109,8 @@ private Q_SLOTS:
         }
     }
 
-    /// What a reload took away leaves the page as it leaves the original's; some of it stays there, too.
+    /// Series of jobs, rules and queues that a reload removed disappear from /metrics, except those that upstream also
+    /// retains.
     void whatIsGoneIsGone_data()
     {
         QTest::addColumn<QString>("series");
@@ -149,14 +149,14 @@ private Q_SLOTS:
             QVERIFY(disk.replace("prometheus.yml", own_metrics::watched));
             QVERIFY(disk.replace("rules.yml", "groups: []\n"));
             QVERIFY(bench.nodes[release]->reload());
-            bench.pass(2min); // a queue first sends what it has
+            bench.pass(2min); // a remote-write queue first flushes its pending samples
             QCOMPARE(isThere(), number >= staysSince);
         }
     }
 
     void theyTellTheTruth_data()
     {
-        QTest::addColumn<QString>("expression"); // true where it has a result
+        QTest::addColumn<QString>("expression"); // passes if the result is not empty
         for (const char* expression : {"prometheus_tsdb_head_series_created_total == prometheus_tsdb_head_series > 100",
                  "prometheus_tsdb_head_chunks_created_total >= prometheus_tsdb_head_chunks > 100",
                  "prometheus_tsdb_out_of_order_samples_total{type='float'} > 3",

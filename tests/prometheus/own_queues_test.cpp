@@ -1,4 +1,5 @@
-// Since 3.10 each Alertmanager has its own queue: who is delayed by one that hangs, and what is counted.
+// Tests the per-Alertmanager queues of Prometheus 3.10 and later: whether a hanging Alertmanager delays the others, and
+// the metrics of each queue.
 
 #include "bench.h"
 #include "host/vocabulary.h"
@@ -17,7 +18,8 @@ class OwnQueuesTest : public QObject {
             targets + "]}]}" + more + "]}\n";
     }
 
-    /// Alert number n fires from about second 10 + 2n on. "slow" never answers in time.
+    /// A Prometheus with two Alertmanagers, of which `slow` never responds in time. Alert n starts firing at about 10 +
+    /// 2n seconds.
     struct Pair : Bench {
         Page& slow = page("slow", 9093, "");
         Page& sound = page("sound", 9093, "");
@@ -35,7 +37,7 @@ class OwnQueuesTest : public QObject {
                 qFatal("%s", started.error().toString().c_str());
         }
 
-        /// -1 for a series that is not there.
+        /// Returns the value of prometheus_<name>, for the Alertmanager `host` if given, or -1 if the series is absent.
         double metric(const QString& name, const QString& host = {})
         {
             const QString series = "\nprometheus_" + name +
@@ -67,7 +69,8 @@ private Q_SLOTS:
     {
         Pair pair(like("3.13"));
         pair.pass(200ms);
-        QCOMPARE(pair.metric("notifications_dropped_total", "slow"), 0); // known long before 5 s
+        // discovered well before the 5 s that older releases take
+        QCOMPARE(pair.metric("notifications_dropped_total", "slow"), 0);
         pair.pass(25s);
         QCOMPARE(pair.metric("notifications_queue_length", "slow"), 5);
         QCOMPARE(pair.metric("notifications_queue_length", "sound"), 0);
@@ -107,7 +110,8 @@ private Q_SLOTS:
         QVERIFY(pair.sound.requests.at(0).body.find("site") == std::string::npos);
     }
 
-    /// Its queue is sent to the old address first. Meanwhile the sound one gets nothing, and the rules wait.
+    /// The removed Alertmanager's queue is drained first. Meanwhile the healthy one receives nothing and rule
+    /// evaluation is blocked.
     static void oneThatHangsIsRemoved()
     {
         Pair pair(like("3.13"));

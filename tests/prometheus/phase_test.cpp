@@ -1,5 +1,5 @@
-// When a server scrapes and evaluates, by release. The figures are those of the real programs on a host whose first
-// reverse name is localhost.
+// Tests the offsets within an interval at which each release scrapes and evaluates rules. Expected values come from the
+// real programs on a host whose first reverse DNS name is localhost.
 
 #include "prometheus/phase.h"
 #include "prometheus/scrape/target.h"
@@ -14,7 +14,7 @@ using namespace std::chrono_literals;
 class PhaseTest : public QObject {
     Q_OBJECT
 
-    /// `first`, `second`: nanoseconds behind the beginning of an interval.
+    /// Adds a data row. `first` and `second` are expected offsets from the start of an interval, in nanoseconds.
     static void row(const char* release, const char* hash, qint64 first, qint64 second = 0)
     {
         QTest::newRow(release) << release << hash << first << second;
@@ -75,7 +75,7 @@ private Q_SLOTS:
         QTEST(phase("b"), "second");
     }
 
-    /// From 255 bytes on a length takes four; what is behind it must still count.
+    /// Lengths of 255 and above are encoded in four bytes. The data that follows must still affect the hash.
     void longLabels()
     {
         const Traits& traits = *releaseNamed("3.5");

@@ -1,4 +1,4 @@
-// The log of queries: who asked, what, and how long it took, in the form of each release.
+// Tests that the query log records the origin, expression and timings of each query in the format of each release.
 
 #include "bench.h"
 #include "support/registry.h"
@@ -36,7 +36,7 @@ private Q_SLOTS:
     void writesALineForEachQuery_data()
     {
         QTest::addColumn<QString>("like");
-        QTest::addColumn<QString>("begin"); ///< of the line of a client's query
+        QTest::addColumn<QString>("begin"); ///< Expected prefix of the log line for an HTTP query.
         QTest::newRow("2.42") << "2.42"
                               << "{\"httpRequest\":{";
         QTest::newRow("3.5") << "3.5"
@@ -70,7 +70,7 @@ private Q_SLOTS:
         QCOMPARE((*rule)["params"]["query"].text(), std::string("vector(1)"));
     }
 
-    /// Who moves the file away gets a new one at a reload; without the key there is none.
+    /// A reload creates a new file after log rotation, and stops logging if query_log_file was removed.
     void opensTheFileAnewAtAReload()
     {
         Bench bench;

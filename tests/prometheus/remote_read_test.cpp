@@ -1,5 +1,5 @@
-// Remote read: the samples of a window. An external label, which no stored series has, stands in a question and in its
-// answer all the same.
+// Tests that remote read returns the samples of a time range. External labels are not stored, but they can be matched
+// in a request and appear in the response.
 
 #include "bench.h"
 #include "prometheus/remote/wire_reader.h"
@@ -14,7 +14,7 @@ namespace wire = halab::test::wire;
 class RemoteReadTest : public QObject {
     Q_OBJECT
 
-    /// All labels and values in an answer to one query.
+    /// Formats the labels and sample values in the response to a single query, or the HTTP error.
     static QString seriesOf(const http::Response& answer)
     {
         const auto body = unsnappy(answer.body, 1'000'000);
@@ -24,7 +24,8 @@ class RemoteReadTest : public QObject {
         std::string_view result;
         if (!reader.next() || !reader.bytes("Results", result))
             return "no result";
-        const auto series = prometheus::readWriteRequest(result); // its series have the same form
+        // a QueryResult encodes its series like a WriteRequest
+        const auto series = prometheus::readWriteRequest(result);
         QStringList all;
         for (const auto& [name, value] : series.value().labels)
             all << QString::fromStdString(std::string(name) + "=" + std::string(value));

@@ -1,4 +1,5 @@
-// Remote write as a node of 3.5 receives it: protocol 2.0, and what 2.42 did not look at. Answers: the real 3.5.3.
+// Tests the remote-write receiver of 3.5: protocol 2.0, and the validation that 2.42 lacks. Expected responses come
+// from real Prometheus 3.5.3.
 
 #include "bench.h"
 #include "support/registry.h"
@@ -12,7 +13,7 @@ namespace wire = halab::test::wire;
 
 namespace {
 
-/// A message of 2.0, whose texts stand in a table.
+/// Builds a remote-write 2.0 message with its symbol table.
 class Message {
 public:
     Message& series(const wire::Labels& labels, const std::vector<wire::Sample>& samples, const std::string& more = {})
@@ -63,6 +64,7 @@ class RemoteWrite2Test : public QObject {
     std::unique_ptr<Bench> m_bench;
     std::int64_t m_now = 0;
 
+    /// Returns the labels of the series m{x="<x>"}.
     static wire::Labels named(const std::string& x) { return {{"__name__", "m"}, {"x", x}}; }
 
     void start(const prometheus::ReplicaOptions& replicas = {})
@@ -78,7 +80,7 @@ class RemoteWrite2Test : public QObject {
         QVERIFY2(started.has_value(), started ? "" : started.error().message.c_str());
         m_now = unixMilliseconds(m_bench->world->host("p")->clock().now());
     }
-    /// "STATUS samples/exemplars text"
+    /// Posts a 2.0 message. Returns "STATUS SAMPLES/EXEMPLARS BODY", with the counts that were written.
     std::string write(const std::string& message)
     {
         const auto answer = m_bench->ask("p", "/api/v1/write", "POST", wire::body(message), typeV2);
@@ -130,7 +132,6 @@ private Q_SLOTS:
         QCOMPARE(answer.body, text.toStdString());
     }
 
-    /// What is good stays, and each fault is told.
     void goodSamplesStay()
     {
         const std::int64_t hour = 3'600'000;
@@ -173,7 +174,7 @@ private Q_SLOTS:
             "400 1/0 out of order exemplar for series {__name__=\"m\", x=\"1\"}");
     }
 
-    /// The original's handler fails on these.
+    /// Upstream's handler fails on these messages.
     void wrongReferences()
     {
         const auto message = [&](const std::string& references) {
@@ -185,7 +186,7 @@ private Q_SLOTS:
         QVERIFY(write(message(std::string("\x01"))).starts_with("400 / invalid labelRefs length 1"));
     }
 
-    /// The first protocol: all or nothing, but series that cannot be are passed over.
+    /// A 1.0 request is written completely or not at all, except that series with invalid labels are skipped.
     void theFirstProtocol()
     {
         const auto writeV1 = [&](const std::string& message) {
@@ -204,7 +205,7 @@ private Q_SLOTS:
         return {{"__name__", "m"}, {"cluster", "c"}, {"__replica__", replica}};
     }
 
-    /// As Mimir: one replica's samples, and another's only when nothing has come for half a minute.
+    /// As in Mimir, only the elected replica's samples are accepted, until it has been silent for 30 s.
     void oneReplicaIsElected()
     {
         start({.mode = prometheus::ReplicaOptions::Mode::Elect, .file = {}});
@@ -219,7 +220,7 @@ private Q_SLOTS:
             QCOMPARE(send("a"), "204");
             QCOMPARE(send("b"), "202");
         }
-        pass(std::chrono::seconds{39}); // a has stopped at 50 s, and the decisions are at 75 s and 90 s
+        pass(std::chrono::seconds{39}); // a stopped at 50 s, and elections take place at 75 s and 90 s
         QCOMPARE(send("b"), "202");
         pass(std::chrono::seconds{2});
         QCOMPARE(send("b"), "204");
@@ -229,7 +230,8 @@ private Q_SLOTS:
         QVERIFY(stored.find("\"cluster\":\"c\"") != std::string::npos);
     }
 
-    /// Who was elected still is after a restart, as long as he would have been without.
+    /// With a state file, the elected replica stays elected after a restart for as long as it would have without the
+    /// restart.
     void theElectedOneOutlivesARestart_data()
     {
         QTest::addColumn<QString>("file");
@@ -258,7 +260,7 @@ private Q_SLOTS:
         QCOMPARE(send("b"), QString("204"));
     }
 
-    /// As a Thanos Querier: both are kept, and read as one.
+    /// As in Thanos Querier, both replicas are stored, and queries return them as one series.
     void replicasAreReadAsOne()
     {
         start({.mode = prometheus::ReplicaOptions::Mode::Merge,

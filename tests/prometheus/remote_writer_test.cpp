@@ -1,4 +1,5 @@
-// Remote write, sent: what is appended arrives, each sample once and in order, whatever the store does meanwhile.
+// Tests the remote-write sender: each appended sample arrives once and in order, even if the store is slow or
+// temporarily down.
 
 #include "base/compression.h"
 #include "host/http/server.h"
@@ -18,7 +19,7 @@ using namespace std::chrono_literals;
 
 namespace {
 
-/// A store that decodes what it is sent. It answers as it is told, and may be away.
+/// A remote-write endpoint that decodes and records requests. It can delay or reject them, or stop listening.
 class Store {
 public:
     explicit Store(Host& host)
@@ -39,7 +40,7 @@ public:
     }
     void close() { m_server.reset(); }
 
-    /// Of a series, in the order in which they came; a time that was there already does not come again.
+    /// Returns the timestamps received for `series` in order of arrival, without duplicate and out-of-order ones.
     const std::vector<std::int64_t>& times(const std::string& series) const
     {
         static const std::vector<std::int64_t> none;
@@ -47,12 +48,14 @@ public:
         return found == m_times.end() ? none : found->second;
     }
 
-    std::vector<http::Response> refusals; ///< for the next requests
+    std::vector<http::Response> refusals; ///< Returned for the next requests, in order.
     std::vector<http::Request> requests;
-    std::vector<std::string> names; ///< of all series that came
+    std::vector<std::string> names; ///< Every series received, formatted as name{labels}.
+    /// Number of samples that were not newer than the last one of their series.
     std::size_t twice = 0;
     Duration pause{};
-    bool isBlind = false; ///< answers 204 to a message that it does not know
+    /// Responds with 204 and stores nothing, like a receiver that does not know the protocol version.
+    bool isBlind = false;
 
 private:
     http::Response answer(const http::Request& request)
@@ -98,7 +101,7 @@ private:
     std::vector<Timer> m_slow;
 };
 
-/// The parts of a Prometheus that remote write is made of.
+/// A RemoteWriter with the Prometheus components that it needs and a fake store, in a simulated world.
 struct Sender {
     explicit Sender(const std::string& like = "3.5")
     {
@@ -118,7 +121,7 @@ struct Sender {
     RemoteWriteConfig& write() { return config.remoteWrites.front(); }
     void apply() { writer.apply(config); }
 
-    /// One sample of each series a second, for so many seconds.
+    /// Appends one sample per second to each of `seriesCount` series, for `seconds` seconds.
     void append(int seconds, int series = 3)
     {
         for (int second = 0; second < seconds; ++second) {
@@ -136,10 +139,12 @@ struct Sender {
     {
         world->runUntil([] { return false; }, time);
     }
+    /// Returns the number of trace events of `kind`.
     std::size_t count(std::string_view kind) const
     {
         return static_cast<std::size_t>(std::ranges::count(events, kind, &Event::kind));
     }
+    /// Returns the value of the first series that starts with prometheus_remote_storage_<name>, or -1 if there is none.
     double metric(const std::string& name) const
     {
         const auto page = registry.write();
@@ -147,7 +152,7 @@ struct Sender {
         const auto value = found == std::string::npos ? found : page.find(' ', found + 1);
         return value == std::string::npos ? -1 : std::stod(page.substr(value));
     }
-    /// Whether the store has every sample of every series, each once.
+    /// Returns true if the store has received every appended sample exactly once.
     bool hasAll(int series = 3) const
     {
         for (int i = 0; i < series; ++i)
@@ -171,7 +176,7 @@ struct Sender {
     RemoteWriter writer{services, storage, [this] { return metadata; }};
     Config config;
     std::vector<Event> events;
-    std::vector<std::int64_t> times; ///< of what was appended since apply()
+    std::vector<std::int64_t> times; ///< Timestamps of the appended samples that the store should receive.
 };
 
 } // namespace
@@ -187,7 +192,7 @@ class RemoteWriterTest : public QObject {
     }
 
 private Q_SLOTS:
-    /// As the real 2.53 signs for Amazon's managed Prometheus; its path has no needless parts.
+    /// Signs with SigV4 as real 2.53 does for Amazon Managed Service for Prometheus, and normalizes the path.
     void signsRequests()
     {
         Sender sender;
@@ -220,7 +225,7 @@ private Q_SLOTS:
         drop.regex = *Regex::compileAnchored("dropped");
         drop.action = RelabelAction::Drop;
         sender.write().writeRelabelConfigs = {drop};
-        sender.append(3); // from before the start: not sent
+        sender.append(3); // appended before the queue starts, so not sent
         sender.times.clear();
         sender.apply();
         sender.append(20);
@@ -230,10 +235,11 @@ private Q_SLOTS:
         QCOMPARE(sender.metric("samples_total"), 60.0);
         QCOMPARE(sender.metric("samples_dropped_total"), 20.0);
         QCOMPARE(sender.metric("samples_pending"), 0.0);
-        QVERIFY(sender.count(kind::remoteWriteOk) >= 4 && sender.count(kind::remoteWriteOk) <= 5); // each 5 s
+        // one request every 5 s
+        QVERIFY(sender.count(kind::remoteWriteOk) >= 4 && sender.count(kind::remoteWriteOk) <= 5);
     }
 
-    /// Nothing is missing and nothing comes twice, and what waits, waits in the log.
+    /// No sample is lost or duplicated, and the backlog stays in the WAL rather than in memory.
     void aStoreThatIsAway_data() { bothProtocols(); }
     void aStoreThatIsAway()
     {
@@ -264,7 +270,7 @@ private Q_SLOTS:
         QTest::addColumn<int>("status");
         QTest::addColumn<bool>("retriesWhenBusy");
         QTest::addColumn<bool>("isLost");
-        QTest::addColumn<double>("pause"); // with `Retry-After: 7`
+        QTest::addColumn<double>("pause"); // expected retry delay in seconds, given `Retry-After: 7`
         QTest::newRow("500") << "3.5" << 500 << false << false << 7.0;
         QTest::newRow("500, 2.42") << "2.42" << 500 << false << false << 0.03;
         QTest::newRow("429") << "3.5" << 429 << false << true << 0.0;
@@ -296,7 +302,7 @@ private Q_SLOTS:
             QCOMPARE(sender.store.requests.at(1).headers.value("Retry-Attempt"), std::string(like == "3.5" ? "1" : ""));
     }
 
-    /// 2.42 answers 204 to a message of 2.0 and stores nothing: the sender notices.
+    /// 2.42 responds to a 2.0 message with 204 and stores nothing. The sender must detect that.
     void aBlindStore()
     {
         Sender sender;
@@ -360,7 +366,7 @@ private Q_SLOTS:
         sender.append(3);
         sender.apply();
         sender.append(3);
-        sender.write().queue.batchSendDeadline = 1s; // a new queue; the old one ends with what it has
+        sender.write().queue.batchSendDeadline = 1s; // starts a new queue; the old one flushes and stops
         sender.apply();
         sender.append(3);
         sender.pass(6s);
@@ -368,7 +374,7 @@ private Q_SLOTS:
         sender.config.remoteWrites.clear();
         sender.apply();
         sender.pass(1s);
-        QCOMPARE(sender.metric("samples_total"), -1.0); // its figures are gone
+        QCOMPARE(sender.metric("samples_total"), -1.0); // the queue's metrics are removed
     }
 
     void metadataIsSentInParts()

@@ -1,5 +1,4 @@
-// What releases make of rules: what is wrong with a file in their words, rules that ask back in time, labels of a
-// group.
+// Tests release differences in rules: the validation messages for rule files, query_offset, and group labels.
 
 #include "prometheus/bench.h"
 #include "prometheus/config/rule_file.h"
@@ -11,7 +10,7 @@ using namespace std::chrono_literals;
 
 namespace {
 
-/// A file with one rule, whose members are given.
+/// Returns a rule file that contains only `ruleYaml`.
 QString ruleFile(const QString& members) { return "groups:\n- name: a\n  rules:\n  - " + members + "\n"; }
 
 constexpr char offsetConfig[] = R"(
@@ -37,6 +36,7 @@ groups:
 class RuleReleasesTest : public QObject {
     Q_OBJECT
 
+    /// Parses a rule file as `release` does. Returns "good" or the error message.
     static QString check(const QString& text, const char* release)
     {
         const auto& traits = *releaseNamed(release);
@@ -108,7 +108,7 @@ private Q_SLOTS:
         options.like = "3.5";
         QVERIFY(bench.prometheus("p", {{"prometheus.yml", offsetConfig}, {"rules.yml", offsetRules}}, options));
         bench.pass(12s);
-        // The value is the time that was asked, which is also that of the sample.
+        // The recorded value is the query time, which is also the sample's timestamp.
         const auto lag = [&](const char* name) {
             const auto shown = bench.query("p", std::string("time() - timestamp(") + name + ")");
             return shown.isEmpty() ? -1 : shown.front().section(' ', -1).toDouble();

@@ -1,4 +1,4 @@
-// How the releases differ when they scrape. Headers and errors are those of the real programs, byte for byte.
+// Tests release differences in scraping. Expected headers and errors match the real programs byte for byte.
 
 #include "bench.h"
 #include "host/vocabulary.h"
@@ -65,12 +65,12 @@ private Q_SLOTS:
         QTEST(QString::fromStdString(acceptOf(formats, traits(release))), "accept");
     }
 
-    /// Until 3.0 whatever is no OpenMetrics is the text format.
+    /// Before 3.0, any response that is not OpenMetrics is parsed as the text format.
     void contentTypes_data()
     {
         QTest::addColumn<QString>("type");
         QTest::addColumn<QString>("fallback");
-        QTest::addColumn<QString>("read"); ///< by 3.5
+        QTest::addColumn<QString>("read"); ///< The format that 3.5 selects, or its error.
         QTest::newRow("text") << "text/plain"
                               << ""
                               << "text";
@@ -147,7 +147,7 @@ private Q_SLOTS:
         QCOMPARE(instance("3.5", UsualPorts::AsGiven), address);
     }
 
-    /// Addresses that make no URL, or one that nobody can connect to. URLs and errors are the real ones.
+    /// Covers addresses that form an invalid or unreachable URL. Expected URLs and errors come from real Prometheus.
     void impossibleAddresses_data()
     {
         QTest::addColumn<QString>("address");
@@ -185,7 +185,7 @@ private Q_SLOTS:
         }
     }
 
-    /// They stay in the list, and are down.
+    /// Such targets remain in the list of active targets.
     void impossibleTargetsAreDown()
     {
         Bench bench;
@@ -217,7 +217,7 @@ private Q_SLOTS:
         QCOMPARE(query("3.5"), "x=2");
     }
 
-    /// Halves of a pair with different releases have different series for one histogram.
+    /// The replicas of a pair with different releases store different series for the same histogram.
     void aHistogramInBothHalves()
     {
         Bench bench;
@@ -232,7 +232,7 @@ private Q_SLOTS:
         QCOMPARE(bench.query("3.5", "count by (le) (h_bucket)"), (QStringList{"{le=\"+Inf\"} 1", "{le=\"1.0\"} 1"}));
     }
 
-    /// The trace says why in words that need no knowledge of Content-Types.
+    /// The trace event must explain the failure without assuming knowledge of Content-Type.
     void aPageThatDoesNotSayWhatItIs()
     {
         Bench bench;
@@ -270,7 +270,7 @@ private Q_SLOTS:
             QVERIFY(scrapes(release) > 1);
             QCOMPARE(counted(release), 2 * scrapes(release));
         }
-        // What a failed scrape had is no repetition in the next.
+        // A series from a failed scrape does not count as a duplicate in the next scrape.
         const int before = counted("3.5");
         page.body = "c 1\nbroken\n";
         bench.pass(10s);
@@ -278,16 +278,17 @@ private Q_SLOTS:
         bench.pass(10s);
         QCOMPARE(bench.query("3.5", "c").size(), 1);
         QCOMPARE(counted("3.5"), before);
-        // 2.53 leaves out what it takes for repeated: the first good page costs it a sample.
+        // 2.53 does treat it as a duplicate, so it loses a sample of the first valid scrape.
         const auto samples = [&](const char* node) { return bench.query(node, "count_over_time(c[1h])").value(0); };
         QVERIFY(samples("2.53") != samples("3.5"));
     }
 
-    /// Of two labels of one name the target replaces both, later the first alone, and a name cannot be empty.
+    /// If a scraped series repeats a target label, 2.53 replaces both occurrences and 3.5 only the first. An empty
+    /// label name is always invalid.
     void labelsThatCannotBe_data()
     {
         QTest::addColumn<QString>("line");
-        QTest::addColumn<QString>("before"); // what is wrong for 2.53
+        QTest::addColumn<QString>("before"); // the scrape error in 2.53; "now" is that in 3.5
         QTest::addColumn<QString>("now");
         QTest::newRow("twice, and of the target") << "a{job=\"x\",job=\"y\"} 1"
                                                   << ""

@@ -1,5 +1,5 @@
-// What a server does since a certain release: the order of /series, several addresses, files that are watched, and what
-// its answers say.
+// Tests release-specific server behaviour: the order of /series, multiple listen addresses, automatic reloads, live
+// notifications and response headers.
 
 #include "bench.h"
 #include "support/registry.h"
@@ -18,7 +18,7 @@ class ServerReleasesTest : public QObject {
     Q_OBJECT
 
 private Q_SLOTS:
-    /// One selector's series come as its query gives them; those of several are merged, and for that sorted.
+    /// With one selector, series are returned in query order. With several they are merged, which sorts them.
     void seriesInOrder_data()
     {
         QTest::addColumn<QString>("release");
@@ -66,7 +66,7 @@ private Q_SLOTS:
         }
     }
 
-    /// A changed file acts by itself; a wrong one is told once, and who waits for news hears it.
+    /// A changed file is reloaded automatically. An invalid one is logged once and leaves the old rules in effect.
     void filesAreWatched()
     {
         Bench bench;
@@ -92,7 +92,7 @@ private Q_SLOTS:
         QCOMPARE(bench.data("p", "/api/v1/rules")["groups"].size(), std::size_t(1));
     }
 
-    /// Who listens hears what holds, each change, and the end of the server.
+    /// A subscriber receives the active notifications, each change, and the shutdown notice.
     void notificationsGoOn()
     {
         Bench bench;
@@ -139,7 +139,7 @@ private Q_SLOTS:
         QCOMPARE(told(0), (QStringList{failed + " holds", failed + " holds", failed + " over"}));
         QCOMPARE(told(1), told(0));
 
-        listen(2); // there is no place
+        listen(2); // exceeds the subscriber limit
         QCOMPARE(ended.value().status, 204);
         calls.at(1) = {};
         bench.pass(1s);
@@ -155,7 +155,7 @@ private Q_SLOTS:
         QCOMPARE(told(0).last(), QString("Prometheus is shutting down holds"));
     }
 
-    /// A store between says whose answer it may give to whom.
+    /// The Vary header tells caches that a response depends on the request's Origin.
     void answersVary()
     {
         Bench bench;

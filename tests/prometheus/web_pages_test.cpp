@@ -1,6 +1,5 @@
-// The pages of a Prometheus in a real browser: an expression is written, asked, drawn and looked at closer by mouse and
-// by keyboard, the link of an alert leads to it, and what targets and rules say stays text. Leaves pictures of all
-// pages.
+// Tests the Prometheus web UI in a real browser: entering, running and charting an expression by mouse and keyboard,
+// following an alert's link, and escaping markup from targets and rules. Saves a screenshot of each page.
 
 #include "oracle/browser.h"
 #include "support/real_time.h"
@@ -9,7 +8,8 @@ using namespace halab::test;
 
 namespace {
 
-/// Every place where markup could hide. @ is the node's port.
+/// This configuration and the rules below put markup wherever it could be injected. "@" is replaced with the server's
+/// port.
 constexpr char pagesConfig[] = R"(
 global: {scrape_interval: 1s, scrape_timeout: 1s, evaluation_interval: 1s, external_labels: {replica: a}}
 rule_files: [rules.yml]
@@ -51,7 +51,7 @@ private Q_SLOTS:
             m_folder.path());
         QVERIFY2(eventually([&] { return get("/prom/-/ready").status == 200; }), m_node->why());
         QVERIFY2(eventually([&] { return get("/prom/api/v1/alerts").body.contains("firing"); }, 60'000), m_node->why());
-        m_browser = std::make_unique<Browser>("http://" + local(m_port) + "/"); // from there to the expression
+        m_browser = std::make_unique<Browser>("http://" + local(m_port) + "/"); // redirects to the expression page
         QVERIFY2(m_browser->isReady(), m_browser->log().constData());
         m_browser->setWindow(1100, 900, false);
     }
@@ -96,7 +96,7 @@ private Q_SLOTS:
         QCOMPARE(m_browser->evaluate("location.pathname").toString(), QString("/prom/graph"));
         m_browser->type("sum by (jo");
         QVERIFY(m_browser->becomes("document.querySelector('.offers b')?.textContent === 'job'"));
-        m_browser->press("Tab", 9); // takes the first offer
+        m_browser->press("Tab", 9); // accepts the first suggestion
         m_browser->type(") (u");
         QVERIFY(m_browser->becomes("document.querySelector('.offers b')?.textContent === 'unless'"
                                    " || document.querySelector('.offers b')?.textContent === 'up'"));
@@ -112,16 +112,17 @@ private Q_SLOTS:
                     .startsWith("?g0.expr=sum+by+%28job%29+%28up%29&g0.tab=1"));
     }
 
-    /// From a table to a chart, whose values are read off, to a closer look, and back with the browser's own button.
+    /// Switches from the table to the chart, reads a value, changes the range, and returns with the browser's Back
+    /// button.
     void aChartByMouse()
     {
         QVERIFY(m_browser->click("[role=tab]:last-child"));
         QVERIFY(m_browser->becomes("document.querySelectorAll('.chart .line').length === 2"));
         QVERIFY(m_browser->click(".chart"));
         QVERIFY2(text(".reading").contains("{job="), qPrintable(text(".reading")));
-        QVERIFY(m_browser->click(".legend li:last-child button")); // alone
+        QVERIFY(m_browser->click(".legend li:last-child button")); // show only this series
         QVERIFY(m_browser->becomes("document.querySelectorAll('.chart .line').length === 1"));
-        QVERIFY(m_browser->click(".legend li:last-child button")); // all again
+        QVERIFY(m_browser->click(".legend li:last-child button")); // show all series again
         QVERIFY(m_browser->becomes("document.querySelectorAll('.chart .line').length === 2"));
         const auto range = m_browser->evaluate("document.querySelector('[aria-label=Range]').value").toString();
         QVERIFY(m_browser->click("[aria-label='Longer range']"));
@@ -201,7 +202,7 @@ private Q_SLOTS:
 
     void nothingWentWrongInThePages()
     {
-        for (const auto& complaint : m_browser->complaints()) // the wrong expression's own answer is expected
+        for (const auto& complaint : m_browser->complaints()) // the 400 response to the invalid expression is expected
             QVERIFY2(complaint.contains("status of 400"), qPrintable(complaint));
     }
 
@@ -209,7 +210,7 @@ private:
     HttpAnswer get(const QByteArray& path) const { return halab::test::http(m_port, "GET", path); }
     void open(const QString& page)
     {
-        // Pages write their addresses anew: a new one is known by what the old one had.
+        // Pages rewrite their URLs, so detect the navigation by a marker that only the old page has.
         m_browser->evaluate(
             "window.isLeft = true, location.href = " + Browser::quoted("http://" + local(m_port) + "/prom/" + page));
         QVERIFY(m_browser->becomes("!('isLeft' in window) && document.readyState === 'complete'"));

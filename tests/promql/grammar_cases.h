@@ -1,13 +1,14 @@
 #pragma once
 
-// What each version reads, and how it writes it; errors as they are told. As the real programs answer format_query.
-// (Apart from the test, whose slots are found by a program that does not understand raw strings.)
+// PromQL inputs with the formatted expression or parse error that each real release returns from /api/v1/format_query.
+// They are kept out of the test file because moc cannot parse raw strings.
 
 #include <string>
 #include <vector>
 
 namespace halab::test {
 
+/// A PromQL input (`text`) and the expected formatted output or error message for each release.
 struct GrammarCase {
     std::string text, v2_42, v2_53, v3_5;
 };
@@ -59,9 +60,10 @@ inline std::vector<GrammarCase> grammarCases()
     last("1__0", R"(1:1: parse error: bad number or duration syntax: "1")",
         R"(1:1: parse error: bad number or duration syntax: "1__")");
     last("1e21 + 1234567", "1e+21 + 1.234567e+06", "1000000000000000000000 + 1234567");
-    last("0xfe", "254", R"(1:1: parse error: bad number or duration syntax: "0xfe")"); // an exponent that is none
+    // the "e" is taken for an incomplete exponent
+    last("0xfe", "254", R"(1:1: parse error: bad number or duration syntax: "0xfe")");
 
-    // Functions that came or went.
+    // Functions that were added or removed.
     last("holt_winters(m[5m], .5, .5)", "holt_winters(m[5m], 0.5, 0.5)",
         R"(1:1: parse error: unknown function with name "holt_winters")");
     middle("histogram_avg(m)", R"(1:1: parse error: unknown function with name "histogram_avg")", "histogram_avg(m)");
@@ -87,7 +89,8 @@ inline std::vector<GrammarCase> grammarCases()
     return cases;
 }
 
-/// What 3.5 reads with promql-experimental-functions and promql-duration-expr.
+/// Returns pairs of input and expected output for 3.5 with promql-experimental-functions and promql-duration-expr
+/// enabled.
 inline std::vector<std::pair<std::string, std::string>> switchedOnCases()
 {
     std::vector<std::pair<std::string, std::string>> cases;

@@ -1,3 +1,5 @@
+// Tests parsing and formatting PromQL as each Prometheus release does, using the cases in grammar_cases.h.
+
 #include "promql/engine.h"
 #include "promql/grammar_cases.h"
 #include "promql/prettify.h"

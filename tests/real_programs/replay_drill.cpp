@@ -1,15 +1,19 @@
-// Drills a deployment in the simulated world, and plays the run of each avoidable finding again with the real programs.
-// The drill's judges then compare what the receivers got with a run of the real programs without a failure.
+// Drills a deployment in the simulated world, then replays the run of each avoidable finding with the real programs.
+// The drill's evaluation compares what the receivers got with a baseline run of the real programs without failures.
 //
 //   replay_drill --binaries=FOLDER [--faster=5] [--failures=2] [--kind=KIND]... [--name=NAME]... FOLDER
 //
-//   --binaries  holds Prometheus 3.5 and Alertmanager 0.33; both worlds run as these
-//   --faster    divides the intervals and timeouts. Probes of gossip, and waits that no setting changes, stay
-//   --kind, --name  drill only such failures: kill, machine-off …; a node or a machine
+//   --binaries  folder with Prometheus 3.5 and Alertmanager 0.33; the simulation emulates the same releases
+//   --faster    divisor for intervals and timeouts; gossip probes and hard-coded waits are not scaled
+//   --kind      drill only failures of this kind, such as kill or machine-off
+//   --name      drill only failures of this node or machine
 //
-// All runs go side by side, in about four minutes. The moments are those of the simulation, so a finding that hangs
-// on seconds may be missed. Only webhooks tell the groups that the judges need. Exit code: 0 if
-// each finding breaks its promise with the real programs too, 1 if not, 2 if there was nothing to replay.
+// All runs execute concurrently and take about four minutes. Failures are injected at the times that the simulation
+// chose, so a finding that depends on seconds may not reproduce. Only webhook receivers report the groups that the
+// evaluation needs.
+//
+// Exit code: 0 if every finding also breaks its promise with the real programs, 1 if not, 2 on an error or if there was
+// nothing to replay.
 
 #include "analysis/causes/subject.h"
 #include "analysis/cluster/server_node.h"
@@ -42,8 +46,9 @@ using namespace halab;
 using namespace std::chrono_literals;
 namespace drill = lab::drill;
 
-/// The drill's time, as the real programs have it.
+/// Converts between drill time and the accelerated wall-clock time of the real programs.
 struct Timing {
+    /// The wall-clock time that corresponds to drill time 0.
     Time zero;
     int faster = 1;
 
@@ -55,7 +60,7 @@ struct Timing {
     }
 };
 
-/// Changes what the first group of each match holds.
+/// Returns `text` with the first capture group of each match of `pattern` replaced by `transform(capture)`.
 template <class Change> std::string changed(const std::string& text, const char* pattern, const Change& change)
 {
     const auto all = QString::fromStdString(text);
@@ -69,7 +74,7 @@ template <class Change> std::string changed(const std::string& text, const char*
     return (out + all.mid(done)).toStdString();
 }
 
-/// What is to be shortened has to be written.
+/// Writes the default intervals and timeouts into a configuration that omits them, so that they can be scaled.
 std::string withDefaults(const std::string& text, lab::NodeKind kind)
 {
     auto file = edit::EditedYaml::open(text, "configuration");
@@ -92,10 +97,11 @@ std::string withDefaults(const std::string& text, lab::NodeKind kind)
     return edit::textOf(file->lines());
 }
 
+/// Scales the durations in the node's files and flags, and converts the start times of test alerts to wall-clock time.
 void quicken(lab::NodeSpec& node, const Timing& timing)
 {
     const auto shorten = [&](const std::string& span) { return timing.shorter(parseDuration(span).value_or(0s)); };
-    const auto move = [&](const std::string& seconds) { // at which a test alert begins
+    const auto move = [&](const std::string& seconds) { // the Unix time at which a test alert starts
         const Duration at = Time(std::chrono::seconds{std::stoll(seconds)}) - SimulatedOptions().start;
         return std::to_string(unixMilliseconds(timing.real(at)) / 1000);
     };
@@ -123,7 +129,8 @@ bool isServer(const lab::NodeSpec& node)
     return node.kind == lab::NodeKind::Prometheus || node.kind == lab::NodeKind::Alertmanager;
 }
 
-/// Real programs find nodes by names, and at their own ports.
+/// Replaces IP addresses and mapped ports in all files and arguments with node names and internal ports, which is how
+/// real programs reach each other.
 void callByNodeNames(std::vector<lab::NodeSpec>& nodes)
 {
     for (const lab::NodeSpec& named : std::vector(nodes))
@@ -142,7 +149,7 @@ void callByNodeNames(std::vector<lab::NodeSpec>& nodes)
         }
 }
 
-/// One run in a world of real programs.
+/// Executes one drill run with the real programs, and records the notifications and silences.
 class Replay {
 public:
     Replay(std::unique_ptr<World> world, lab::Exercise exercise, drill::Run run, std::vector<drill::Cue> cues,
@@ -169,13 +176,13 @@ public:
     {
         for (const lab::NodeSpec& node : m_exercise.nodes) {
             HALAB_TRY(m_fleet.start(node.name, lab::Actor::Lab));
-            if (node.kind == lab::NodeKind::Alertmanager) // members are ranked by the time of their start
+            if (node.kind == lab::NodeKind::Alertmanager) // cluster position follows the start order
                 m_world->runUntil([] { return false; }, 500ms);
         }
         return {};
     }
 
-    /// Does what is due. True when its run is over.
+    /// Performs the actions that are due. Returns true once the run has ended.
     bool advance()
     {
         m_world->runUntil([] { return false; }, 5ms);
@@ -213,7 +220,8 @@ private:
         }));
     }
 
-    /// What the programs say of themselves counts for nothing.
+    /// Records a trace event. Only notifications that a receiver got count towards the result, not what the programs
+    /// report about themselves.
     void hear(const Event& event)
     {
         if (event.kind.starts_with("node.") || event.kind.starts_with("member.") ||
@@ -243,8 +251,9 @@ private:
 
     lab::Exercise m_exercise;
     drill::Seen m_seen;
-    std::vector<std::string> m_story; ///< for who wonders why a promise was kept
+    std::vector<std::string> m_story; ///< Printed if a finding does not reproduce.
     std::unique_ptr<World> m_world;
+    /// The host from which silences are posted.
     Host& m_desk;
     http::Client m_client;
     lab::Fleet m_fleet;
@@ -272,12 +281,13 @@ Result<drill::Cluster> clusterIn(const std::string& folder)
     return std::move(subject->cluster);
 }
 
-/// The first is the run without a failure.
+/// Replays all `runs` concurrently to their end, and appends them to `out`. The first run is the baseline without
+/// failures.
 Status play(const drill::Scenario& scenario, const std::vector<drill::Run>& runs, const std::string& binaries,
     int faster, std::list<Replay>& out)
 {
     const Timing timing{
-        .zero = machineDate() + 15s + 5s * std::ssize(runs), .faster = faster}; // all have started by then
+        .zero = machineDate() + 15s + 5s * std::ssize(runs), .faster = faster}; // leaves time for all programs to start
     lab::Exercise exercise;
     exercise.nodes = scenario.cluster.nodes;
     exercise.site = scenario.cluster.site;
@@ -298,6 +308,7 @@ Status play(const drill::Scenario& scenario, const std::vector<drill::Run>& runs
     return {};
 }
 
+/// Returns true if every avoidable finding reproduces with the real programs.
 Result<bool> replayFindings(const QCommandLineParser& given)
 {
     drill::Options options{.failures = given.value("failures").toInt(), .cores = 1};

@@ -1,4 +1,4 @@
-// Finding the copies of a removed secret in other texts.
+// Tests that SecretSet finds and replaces copies of a redacted secret in other texts.
 
 #include "redact/secret_set.h"
 #include "support/registry.h"

@@ -1,7 +1,7 @@
 #pragma once
 
-// A running pair as its servers' answers tell it: two Prometheus servers and two Alertmanagers. A test changes what
-// they say between two looks.
+// Builds canned API responses of two Prometheus servers and two Alertmanagers, for testing the cluster watcher. A test
+// modifies the servers' state between polls.
 
 #include "running/watcher.h"
 
@@ -16,6 +16,7 @@ public:
     struct Alert {
         std::string name, state = "firing";
     };
+    /// The state that a Prometheus reports. A non-empty `error` makes it unreachable.
     struct Prometheus {
         std::string name, trouble = {};
         std::vector<Alert> alerts = {};
@@ -23,24 +24,25 @@ public:
         int sent = 7, failed = 0;
         std::string started = "2026-12-18T08:00:00Z";
     };
+    /// The state that an Alertmanager reports. A non-empty `error` makes it unreachable.
     struct Alertmanager {
         std::string name, id, trouble = {};
         std::vector<Alert> alerts = {};
-        std::string silence = {}; ///< its state
+        std::string silence = {}; ///< Empty if it has no silence.
         std::vector<std::string> peers = {"01A", "01B"};
-        int notified = 3, failed = 0; ///< attempts
-        int unsent = 0; ///< notifications that have begun, and wait or were kept back
+        int notified = 3, failed = 0; ///< Notification requests to the webhook.
+        int unsent = 0; ///< Started, but still pending or suppressed.
         bool sendsResolved = true;
-        std::string status = R"({"state":"active"})"; ///< of its alerts
+        std::string status = R"({"state":"active"})";
         std::string started = "2026-12-18T08:00:00Z";
     };
 
     Prometheus p1{.name = "prometheus-1"}, p2{.name = "prometheus-2"};
     Alertmanager a1{.name = "alertmanager-1", .id = "01A"}, a2{.name = "alertmanager-2", .id = "01B"};
-    std::string refused = {}; ///< the path that all servers answer with status 429
-    running::Absence absence = running::Absence::Down; ///< of those that have trouble
+    std::string refused = {}; ///< All servers respond to this path with status 429.
+    running::Absence absence = running::Absence::Down; ///< Why the servers that have an error are unavailable.
 
-    /// Looks `seconds` after 10:00.
+    /// Passes the current state to `watcher` as a poll made `seconds` after 10:00 UTC.
     void look(running::Watcher& watcher, int seconds) const
     {
         const Time at = Time(std::chrono::seconds(1797588000 + seconds));

@@ -1,6 +1,6 @@
 #pragma once
 
-// A sound running pair, and changes to what its servers answer.
+// A test fixture for live checks: a healthy HA pair whose API responses a test can modify.
 
 #include "base/json.h"
 #include "base/text.h"
@@ -12,7 +12,8 @@
 
 namespace halab::test {
 
-/// The simulated world begins at 2026-01-01, and these servers have run for a day.
+/// Two fake Prometheus servers and two fake Alertmanagers. They started a day before 2026-01-01, when the simulated
+/// world begins.
 class ChangedPair {
 public:
     ChangedPair()
@@ -34,7 +35,7 @@ public:
                 R"({"type":"recording")");
     }
 
-    /// On all servers whose names begin with `who`.
+    /// Replaces `before` with `after` in the response to `path`, on all servers whose name starts with `serverPrefix`.
     void change(const std::string& who, const std::string& path, const std::string& before, const std::string& after)
     {
         for (auto& [name, pages] : servers)
@@ -48,7 +49,7 @@ public:
         servers["alertmanager-1"][path] = servers["alertmanager-2"][path] = body;
     }
 
-    /// Addresses with their health.
+    /// Sets the active targets that the Prometheus `server` reports.
     void targets(const std::string& server, const std::map<std::string, std::string>& all)
     {
         const auto text = [](const auto& one) {
@@ -59,7 +60,8 @@ public:
             R"({"data":{"activeTargets":[)" + joined(all, ",", text) + "]}}";
     }
 
-    /// Matchers as `severity=~.+`, with commas between them.
+    /// Gives both Alertmanagers one active silence. `matchers` is a comma-separated list such as
+    /// `severity=~.+,team=ops`.
     void silence(const std::string& matchers, const std::string& end = "2026-02-01T00:00:00Z")
     {
         const auto text = [](const std::string& one) {
@@ -73,7 +75,7 @@ public:
                 joined(splitAt(matchers, ','), ",", text) + "]}]");
     }
 
-    /// Lines of alertmanager.yml behind its only receiver.
+    /// Appends `lines` to both Alertmanager configurations, after their only receiver.
     void configure(const std::string& lines)
     {
         const auto quoted = json::quote(lines);
@@ -81,6 +83,7 @@ public:
             R"(- name: team\n)" + quoted.substr(1, quoted.size() - 2));
     }
 
+    /// Sets the Slack notification counters of alertmanager-1.
     void notifications(int begun, int attempts, int failedAttempts)
     {
         const auto line = [](const std::string& name, int value) {
@@ -90,6 +93,7 @@ public:
             line("notification_requests_failed", failedAttempts);
     }
 
+    /// Gossip metrics of alertmanager-1. The last three fields apply to a second, later reading of /metrics.
     struct Gossip {
         int sent = 0, received = 0, pings = 0, laterPings = 0, laterHealth = 0, receivedMeanwhile = 0;
     };
@@ -106,7 +110,7 @@ public:
             page(its.laterPings, its.laterHealth, its.received + its.receivedMeanwhile);
     }
 
-    /// As a Prometheus 3.13 counts 1,000 alerts, of which it has dropped so many for each Alertmanager.
+    /// Makes prometheus-1 report, as 3.13 does, that it dropped counts[i] of 1,000 alerts for the i-th Alertmanager.
     void dropped(const std::vector<int>& counts)
     {
         change("prometheus", "/api/v1/status/buildinfo", "2.53.3", "3.13.2");
@@ -118,7 +122,7 @@ public:
                     std::to_string(name == "sent" ? 1000 - counts[i] : counts[i]) + "\n";
     }
 
-    /// With `isBehindProxy` the servers answer below a path at port 80.
+    /// Starts the servers and polls them once. With `isBehindProxy`, they are served under /proxy on port 80.
     running::Observation look(const running::AskerOptions& options = {})
     {
         std::vector<std::string> addresses;
@@ -131,7 +135,7 @@ public:
         return running::withoutDoubles(cluster.look(addresses, options));
     }
 
-    /// "error cannot-be-asked: …", a line each.
+    /// Polls and checks the pair. Returns each finding as "severity rule: message fix".
     std::vector<std::string> findings()
     {
         const auto seen = look();
@@ -145,7 +149,7 @@ public:
     std::map<std::string, Pages> servers;
     RunningCluster cluster;
     bool isBehindProxy = false;
-    bool isChanged = true; ///< each change has found its text
+    bool isChanged = true; ///< False if any replaceInResponse() did not find its text.
 
 private:
     static std::string rule(const std::string& name, const std::string& labels)

@@ -1,4 +1,5 @@
-// What the linter says of a running cluster: nothing of a sound one, and each fault at the server that shows it.
+// Tests the linter on a running cluster: a healthy one gets no live findings, and each fault is reported at the server
+// that shows it.
 
 #include "base/text.h"
 #include "check/accepted.h"
@@ -20,7 +21,7 @@ namespace {
 
 using Servers = std::map<std::string, Pages>;
 
-/// Two of each, with nothing to complain about.
+/// Returns the responses of two healthy Prometheus servers and two healthy Alertmanagers.
 Servers soundCluster()
 {
     const auto peers = peer("one", "10.0.0.1:9094") + "," + peer("two", "10.0.0.2:9094");
@@ -57,7 +58,7 @@ class RunningCheckTest : public QObject {
 private Q_SLOTS:
     void initTestCase() { running::addLiveRules(); }
 
-    /// `before` becomes `after` on one page of one server.
+    /// Each row replaces `before` with `after` in one response of one server.
     void faults_data()
     {
         QTest::addColumn<QString>("server");
@@ -110,7 +111,7 @@ private Q_SLOTS:
         QCOMPARE(found, QStringList{rule});
     }
 
-    /// Of the live rules only: the configurations of these servers are too short to please the others.
+    /// Covers only live rules, because these minimal configurations trigger some of the static ones.
     void aSoundClusterHasNoLiveFinding()
     {
         for (const auto& one : findingsOf(soundCluster())) {
@@ -127,7 +128,8 @@ private Q_SLOTS:
         QVERIFY(found.front().message.find("hunter2") == std::string::npos);
     }
 
-    /// A team may accept them in the file in which it accepts others, which then has nothing to say about files.
+    /// Live rules can be accepted in .halab.yaml like any other. Such an entry causes no complaint when only files are
+    /// checked.
     void liveRulesCanBeAccepted()
     {
         const auto entries = deploy::lint::readAccepted(

@@ -1,4 +1,4 @@
-// What is asked of running servers, and what becomes of their answers.
+// Tests which requests are sent to running servers, and how their responses are interpreted.
 
 #include "check/linter.h"
 #include "running/as_deployment.h"
@@ -67,7 +67,7 @@ private Q_SLOTS:
         QTEST(QString::fromStdString(withoutPasswords(text.toStdString())), "expected");
     }
 
-    /// Also when it goes away later. Two that only started at one moment stay two.
+    /// This also holds after the server goes down. Two servers that merely share a start time remain distinct.
     void aServerThatIsNamedTwiceIsWatchedOnce()
     {
         for (const bool isOne : {true, false}) {
@@ -92,7 +92,7 @@ private Q_SLOTS:
         }
     }
 
-    /// All is read, nothing is changed, and each server has its pauses.
+    /// Each path is requested once, only with GET, and with a delay between requests.
     void aServerIsReadWithGetAlone()
     {
         RunningCluster cluster;
@@ -111,7 +111,8 @@ private Q_SLOTS:
             QVERIFY2(answer.body.find("hunter2") == std::string::npos, path.c_str());
     }
 
-    /// Its files lie beside it, or in the folder above as for older releases of amtool and promtool.
+    /// Referenced files are looked up next to the client configuration, then in its parent directory, as older amtool
+    /// and promtool do.
     void whoWeAreStandsInAFile()
     {
         RunningCluster cluster;
@@ -186,7 +187,7 @@ private Q_SLOTS:
             cluster.asked, [](const auto& one) { return one.find("alertmanager-2") != std::string::npos; }));
     }
 
-    /// One is down and one is no server of ours: the others are read all the same.
+    /// One server is down and another is neither Prometheus nor Alertmanager. The remaining one is still read.
     void whoCannotBeAskedIsExplained()
     {
         RunningCluster cluster;
@@ -202,7 +203,7 @@ private Q_SLOTS:
         QCOMPARE(asDeployment(seen).servers.size(), std::size_t{1});
     }
 
-    /// What stands between an operator and a server says what to do.
+    /// If a proxy or login page responds instead of the server, the error says what to do.
     void othersThatAnswer_data()
     {
         QTest::addColumn<int>("status");
@@ -274,7 +275,7 @@ private Q_SLOTS:
         QVERIFY(!deployment.resources.at(0).replicas.has_value());
     }
 
-    /// Behind a proxy somebody answers all the time.
+    /// Behind a proxy there is always a response, so availability follows from the status code.
     void aServerGoesAndComesBack()
     {
         RunningCluster cluster;
@@ -324,7 +325,7 @@ private Q_SLOTS:
         QCOMPARE(withEmptyValues(job + rest), job + "    separator: \"\"\n    replacement: \"\"\n" + rest);
     }
 
-    /// Through forwarded ports all servers are 127.0.0.1.
+    /// With port forwarding every server is at 127.0.0.1, so the name must include the port.
     void names_data()
     {
         QTest::addColumn<QStringList>("addresses");

@@ -1,4 +1,5 @@
-// What `check` says of the troubles that people bring, and that it stays quiet about what only looks like them.
+// Tests that `halab check` reports common production problems on a running pair, and does not report harmless states
+// that resemble them.
 
 #include "changed_pair.h"
 #include "check/coverage.h"
@@ -17,7 +18,8 @@ Q_DECLARE_METATYPE(PairChange)
 class OnCallTest : public QObject {
     Q_OBJECT
 
-    /// Of `rule` there is one finding, which has both texts; none if `level` is empty.
+    /// Adds a row that expects one finding of `rule` with the severity `level` and containing `message`, or no finding
+    /// if `level` is empty.
     static void row(const char* rule, const char* name, const char* level, const char* says, const PairChange& change)
     {
         QTest::addRow("%s: %s", rule, name) << rule << level << says << change;
@@ -224,7 +226,7 @@ class OnCallTest : public QObject {
             [](ChangedPair& pair) { pair.servers["alertmanager-3"] = pair.servers["alertmanager-1"]; });
     }
 
-    /// Each with the rules that it hinders.
+    /// Returns one line per coverage gap, with the rules that it affects.
     static std::string gapsOf(const running::Observation& seen)
     {
         std::string out;
@@ -276,7 +278,7 @@ private Q_SLOTS:
         page("alertmanager-1/api/v2/silences", "everything-muted");
         page("alertmanager-1/metrics", "receiver-fails");
     }
-    /// No error comes of it, and it is named with the rule that needs it.
+    /// An unreadable endpoint causes no error finding. It is listed as a gap, with the rule that needs it.
     static void unreadPages()
     {
         QFETCH(const QString, page);

@@ -1,6 +1,7 @@
 #pragma once
 
-// Servers that answer as a running pair does, in a world of their own, and note what they are asked.
+// Fake Prometheus and Alertmanager servers in a simulated world. They serve canned API responses and record the
+// requests.
 
 #include "host/http/server.h"
 #include "host/world.h"
@@ -14,7 +15,7 @@
 
 namespace halab::test {
 
-using Pages = std::map<std::string, std::string>; ///< by path and query
+using Pages = std::map<std::string, std::string>; ///< Response bodies, keyed by path and query string.
 
 inline Pages prometheusPages()
 {
@@ -44,6 +45,7 @@ inline Pages prometheusPages()
             "prometheus_notifications_dropped_total 2\n"}};
 }
 
+/// Returns the responses of the cluster member `name`. `peers` is a comma-separated list of peerJson() objects.
 inline Pages alertmanagerPages(const std::string& name, const std::string& peers)
 {
     return {
@@ -75,7 +77,7 @@ public:
     {
     }
 
-    /// Answers below `prefix`; what it has no page for gets 404.
+    /// Serves `pages` on the host `name` under the path `prefix`. Other paths get status 404.
     void serve(const std::string& name, std::uint16_t port, const Pages& pages, const std::string& prefix = {})
     {
         auto& host = world->host(name) != nullptr ? *world->host(name) : world->addHost({.name = name});
@@ -93,6 +95,7 @@ public:
         m_servers.push_back(http::Server::listen(host, SocketAddress{{}, port}, answer).value());
     }
 
+    /// Polls the servers at `addresses` once and returns the result.
     running::Observation look(const std::vector<std::string>& addresses, const running::AskerOptions& options = {})
     {
         running::Asker asker(desk, options);
@@ -107,9 +110,12 @@ public:
 
     std::unique_ptr<World> world;
     Host& desk;
-    std::vector<std::string> asked; ///< "GET prometheus-1/metrics"
+    std::vector<std::string> asked; ///< One entry per request, such as "GET prometheus-1/metrics".
+    /// One entry per request.
     std::vector<std::string> credentials;
-    std::map<std::string, int> statuses; ///< in place of a page, or of all: by "prometheus-1/metrics", "prometheus-1"
+    /// Status codes to return instead of the canned response, for one path ("prometheus-1/metrics") or a whole server
+    /// ("prometheus-1").
+    std::map<std::string, int> statuses;
 
 private:
     std::vector<std::unique_ptr<http::Server>> m_servers;

@@ -1,4 +1,4 @@
-// A running pair as a cluster of one's own: it starts, what fired there fires here, and silences are there again.
+// Tests the lab copy of a running cluster: it starts, fires the same alerts as the original, and has the same silences.
 
 #include "base/text.h"
 #include "exercise/exercise.h"
@@ -35,7 +35,8 @@ running::Observation lookAtPair()
             "- name: team\\n  slack_configs:\\n  - api_url: <secret>\\n    channel: '#on-call'\\n");
         replaceAll(pages["/api/v2/silences"], "\"id\":\"s1\"",
             "\"id\":\"s1\",\"endsAt\":\"2026-01-01T02:00:00Z\",\"comment\":\"quiet\",\"createdBy\":\"me\"");
-        replaceAll(pages["/api/v2/silences"], "\"isEqual\":false", "\"isEqual\":true"); // else it silences everything
+        // otherwise it would silence everything
+        replaceAll(pages["/api/v2/silences"], "\"isEqual\":false", "\"isEqual\":true");
         cluster.serve(name, 9093, pages);
     }
     cluster.serve("prometheus-1", 9090, prometheus);
@@ -48,8 +49,9 @@ running::Observation lookAtPair()
 
 namespace twin_test {
 
+/// A text replacement in the canned API responses.
 struct Change {
-    std::string server, before, after; ///< of no server: in the pages of all
+    std::string server, before, after; ///< An empty `server` applies it to all servers.
 };
 
 constexpr char foundJob[] = "- job_name: found/0\\n  relabel_configs:\\n  - target_label: job\\n    replacement: "
@@ -107,7 +109,8 @@ test::Pages hornPages(const std::string& name)
     return pages;
 }
 
-/// Of a sound pair.
+/// Returns the cluster copy of a healthy pair after applying `edits` to its responses. The Prometheus servers are
+/// called eye-N and the Alertmanagers horn-N.
 Result<deploy::ClusterFiles> twinAfter(const std::vector<Change>& changes, const std::string& path = {})
 {
     RunningCluster cluster;
@@ -133,7 +136,8 @@ class TwinTest : public QObject {
     Q_OBJECT
 
 private Q_SLOTS:
-    /// Servers at one host fail together. Whether two hosts are two machines, nobody has seen.
+    /// Servers on the same host fail together. Whether two hosts are different machines cannot be observed, which a
+    /// note must say.
     void theHostOfAnAddressIsAMachine()
     {
         RunningCluster cluster;
@@ -194,7 +198,7 @@ private Q_SLOTS:
         QVERIFY2(twin.count(kind::targetDown) == 1 && twin.notes("eye-2 cannot scrape"), twin.said());
     }
 
-    /// Each of these was found on real servers.
+    /// Each of these cases was seen on real servers.
     void whatTheServersShow_data()
     {
         QTest::addColumn<QString>("before");
@@ -220,7 +224,7 @@ private Q_SLOTS:
         row("a bot that updates", hook,
             "  slack_configs:\\n  - api_url: <secret>\\n    channel: deck\\n    update_message: true\\n");
     }
-    /// The twin starts, is quiet, and pages once when a server stops.
+    /// The copy starts, sends no notification while healthy, and notifies once when a server stops.
     void whatTheServersShow()
     {
         QFETCH(const QString, before);
@@ -281,7 +285,7 @@ private Q_SLOTS:
             (std::to_string(firing) + " " + std::to_string(silences) + "\n" + text).c_str());
         (*session)->world().runUntil([] { return false; }, std::chrono::minutes{1});
         QCOMPARE(firing, 1);
-        // The other Prometheus goes on, so nobody hears of it.
+        // The other Prometheus keeps sending the alert, so there is no new notification.
         QVERIFY((*session)
                     ->perform({.fault = "stop", .node = "prometheus-1", .other = {}}, lab::Actor::Student)
                     .has_value());

@@ -1,4 +1,5 @@
-// `watch` says what it has read: no number for a page that it could not read, and no delivery that it has not seen.
+// Tests that `halab watch` reports only what it has observed: no counts for an endpoint that it could not read, and no
+// deliveries that it has not seen.
 
 #include "base/json.h"
 #include "base/text.h"
@@ -33,7 +34,7 @@ private Q_SLOTS:
     static void pages_data()
     {
         QTest::addColumn<QString>("path");
-        QTest::addColumn<int>("server"); // in the order of names
+        QTest::addColumn<int>("server"); // index among the servers sorted by name
         QTest::addColumn<QString>("field");
         QTest::addColumn<QString>("text");
         const auto row = [](const char* path, int server, const char* field, const char* text) {
@@ -46,7 +47,7 @@ private Q_SLOTS:
         row("/api/v1/targets?state=active", 2, "targets_up", "targets unknown");
         row("/api/v1/status/runtimeinfo", 2, "started", "Could not be read");
     }
-    /// Neither its first answer nor a gap between two answers is news.
+    /// Neither an endpoint's first response nor a failure between two responses produces events.
     static void pages()
     {
         QFETCH(const QString, path);
@@ -133,7 +134,8 @@ private Q_SLOTS:
         QCOMPARE(std::ranges::count(watcher.takeEvents(), kind::notificationSent, &Event::kind), 1);
     }
 
-    /// It is counted as a notification, and the next one that is delivered is not taken for it.
+    /// A suppressed resolved notification increments notifications_total. It must not be reported as sent, and the next
+    /// delivery must not be mistaken for it.
     static void anEndThatIsKeptBack()
     {
         CannedCluster cluster;

@@ -1,4 +1,5 @@
-// What a watched cluster's window and terminal are told: events from the differences between two looks, and from logs.
+// Tests the events that the watcher derives for the GUI and the terminal, from differences between two polls and from
+// logs.
 
 #include "explain/alertmanager_log.h"
 #include "explain/evidence.h"
@@ -87,13 +88,14 @@ private Q_SLOTS:
         before(cluster);
         Watcher watcher;
         cluster.look(watcher, 0);
-        QVERIFY(watcher.takeEvents().empty()); // what was there before is no news
+        QVERIFY(watcher.takeEvents().empty()); // the initial state produces no events
         then(cluster);
         cluster.look(watcher, 5);
         QCOMPARE(WatcherTest::told(watcher.takeEvents()), told);
     }
 
-    /// Of one group with news the counter's rise is the group's notification; its peer need not send it again.
+    /// If only one group has changed, a counter increase is attributed to that group, and the peer is inferred to have
+    /// deduplicated the notification.
     static void notificationsAreConcluded()
     {
         CannedCluster cluster;
@@ -109,13 +111,13 @@ private Q_SLOTS:
         QCOMPARE(sent.front().fieldText("group"), std::string(R"({}:{job="app"})"));
         QCOMPARE(sent.front().fieldText(explain::concludedField), std::string("group"));
         cluster.look(watcher, 40);
-        QVERIFY(watcher.takeEvents().empty()); // its turn has not come
+        QVERIFY(watcher.takeEvents().empty()); // the peer wait has not ended
         cluster.look(watcher, 60);
         QCOMPARE(told(watcher.takeEvents()),
             std::vector<std::string>{"alertmanager-2 does not send: deduplicated, a peer has sent it [all concluded]"});
     }
 
-    /// Numbers grow with time, and causes name events that came before.
+    /// Event IDs increase with time, and each cause refers to an earlier event.
     static void eventsAreInOrder()
     {
         CannedCluster cluster;
@@ -149,7 +151,7 @@ private Q_SLOTS:
         second.peer(1, "01B").alert(2, down).flush(3, group, down).entry(4.1, 4, group);
         watcher.addLog("alertmanager-1.log", {}, first.text());
         watcher.addLog("x", "alertmanager-2", second.text());
-        ++cluster.a1.notified; // the log has told it
+        ++cluster.a1.notified; // already reported from the log
         cluster.look(watcher, 5);
         QCOMPARE(told(watcher.takeEvents()),
             (std::vector<std::string>{"alertmanager-1 flushes group {job=\"app\"}: 1 firing, 0 resolved",
@@ -161,7 +163,7 @@ private Q_SLOTS:
                 "alertmanager-2 does not send: deduplicated, a peer has sent it [all concluded]"}));
     }
 
-    /// Its log may say so before it answers again, or after it said so itself.
+    /// The log may show the restart before or after the server's API does.
     static void aRestartIsToldOnce_data()
     {
         QTest::addColumn<bool>("isSilent");
@@ -190,7 +192,6 @@ private Q_SLOTS:
         QVERIFY(std::ranges::none_of(all, [](const auto& one) { return one.find("reload") != std::string::npos; }));
     }
 
-    /// All of the servers may be away from the beginning.
     static void nobodyAnswers()
     {
         CannedCluster cluster;
@@ -223,7 +224,7 @@ private Q_SLOTS:
                 "alertmanager-2 > webhook"}));
     }
 
-    /// Its user comes through a forwarded port, and a Prometheus calls it by its name.
+    /// The user reaches an Alertmanager through a forwarded port, while Prometheus addresses it by host name.
     static void forwardedPortsAreFound_data()
     {
         QTest::addColumn<double>("other");

@@ -1,4 +1,4 @@
-// Which commit a build says that it is, in a clone and in an archive of the sources.
+// Tests which commit a build reports, in a Git clone and in a source archive.
 
 #include "scripts/shell.h"
 #include "support/registry.h"
@@ -11,7 +11,7 @@ class ScriptsCommitTest : public QObject {
 private Q_SLOTS:
     void aBuildNamesItsCommit_data()
     {
-        QTest::addColumn<QString>("made"); // makes the folder `sources` of the folder `clone`
+        QTest::addColumn<QString>("made"); // shell commands that create `sources` from `clone`
         QTest::addColumn<QString>("named");
         QTest::newRow("a clone") << "cp -a clone sources"
                                  << "$commit";

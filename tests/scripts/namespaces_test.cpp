@@ -1,4 +1,4 @@
-// What `halab run --runtime=binaries` advises where the system allows no namespaces.
+// Tests the advice of `halab run --runtime=binaries` on a system that does not allow user namespaces.
 
 #include "scripts/shell.h"
 #include "support/registry.h"
@@ -9,7 +9,7 @@ class ScriptsNamespacesTest : public QObject {
     Q_OBJECT
 
 private Q_SLOTS:
-    /// The limit is set within a namespace of the test's own.
+    /// The limit is set only inside a namespace that the test creates.
     void theLimitIsNamed()
     {
         const QString limited = "unshare -Urn sh -c 'echo 0 >/proc/sys/user/max_user_namespaces && \"$@\"' _ ";

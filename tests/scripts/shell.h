@@ -1,11 +1,13 @@
 #pragma once
 
+// A helper for tests that run shell scripts.
+
 #include "oracle/processes.h"
 
 namespace halab::test {
 
-/// Runs lines of bash in an empty folder, with the project's sources in $SOURCES and its programs in $BIN. What they
-/// print, errors too, is in `out`.
+/// Runs `script` with bash in an empty temporary directory. $SOURCES is the source tree and $BIN the directory of the
+/// built programs. Standard error is merged into standard output.
 inline Ran inBash(const QString& lines)
 {
     const QTemporaryDir folder;

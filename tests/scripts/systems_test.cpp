@@ -1,4 +1,4 @@
-// The README's commands on systems that they do not support: made-up ones, with a PATH of a few tools.
+// Tests the README's scripts on unsupported systems, which are simulated by a PATH with only a few tools.
 
 #include "scripts/shell.h"
 #include "support/registry.h"
@@ -12,7 +12,7 @@ private Q_SLOTS:
     void anotherSystemGetsAClearWord_data()
     {
         QTest::addColumn<QString>("script");
-        QTest::addColumn<QString>("qt"); // what apt offers; empty without apt
+        QTest::addColumn<QString>("qt"); // the Qt version that apt offers; empty if there is no apt
         QTest::addColumn<QByteArray>("reason");
         for (const char* script : {"run.sh", "test.sh", "install.sh", "web/build.sh"}) {
             QTest::addRow("%s without apt", script) << script << "" << QByteArray("This system has no apt");

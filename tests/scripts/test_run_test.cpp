@@ -1,4 +1,4 @@
-// What a run of the tests says about itself, tried with a few made-up tests and a real class that skips.
+// Tests the summary of a test run, using a few fake tests and one real test class that skips.
 
 #include "scripts/shell.h"
 #include "support/registry.h"
@@ -7,7 +7,7 @@ using namespace halab::test;
 
 namespace {
 
-/// Runs test.sh's part on the tests that `tests` adds with `add NAME LABEL COMMAND`.
+/// Calls test.sh's run_tests on the fake tests that the shell snippet `tests` registers with `add NAME LABEL COMMAND`.
 Ran runOf(const QString& tests)
 {
     return inBash("add() { echo \"add_test($1 sh -c [[$3]])\nset_tests_properties($1 PROPERTIES LABELS $2 "
@@ -57,7 +57,7 @@ private Q_SLOTS:
         QFETCH(QString, tests);
         QFETCH(QString, says);
         const auto ran = runOf(tests);
-        // Quoted, or the run that this test is part of would take those lines for its own.
+        // Quote the output, or the enclosing test run would parse these lines as its own results.
         const auto out = QString::fromUtf8(ran.out), quoted = QString(out).replace('\n', "\n> ");
         QVERIFY2(out.contains(says), qPrintable(quoted));
         QTEST(out.trimmed().section('\n', -1), "lastLine");

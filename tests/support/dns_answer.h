@@ -1,6 +1,6 @@
 #pragma once
 
-// What a name server says, as bytes: enough of one for tests, ours and the original's.
+// Builds DNS responses in wire format, for fake name servers that both our Prometheus and the real one query.
 
 #include "host/address.h"
 #include "host/dns/message.h"
@@ -12,7 +12,7 @@
 namespace halab::test {
 
 struct NamedRecord {
-    std::string name; ///< without its final dot
+    std::string name; ///< Without the trailing dot.
     dns::Record record;
 };
 
@@ -54,8 +54,8 @@ inline std::string dataOf(const dns::Record& record)
 
 } // namespace dns_detail
 
-/// The answer to a question, from these records: NXDOMAIN where no name fits. Names are given by a pointer to the
-/// question, as real servers do.
+/// Returns the response to `query` from `records`, or NXDOMAIN if no name matches. Record names are compression
+/// pointers to the question, as real servers send them.
 inline std::string answerTo(std::string_view question, const std::vector<NamedRecord>& records)
 {
     using dns_detail::number;

@@ -1,12 +1,14 @@
 #pragma once
 
-// A pair that is quick to drill. Its flaw: both Prometheus servers leave out the second Alertmanager.
+// A Docker Compose deployment of an HA pair that is quick to drill. Its flaw is that neither Prometheus sends alerts to
+// the second Alertmanager.
 
 #include <map>
 #include <string>
 
 namespace halab::test {
 
+/// Returns the deployment's file contents, keyed by path.
 inline std::map<std::string, std::string> drilledPair()
 {
     return {{"alertmanager.yml",

@@ -1,6 +1,6 @@
 #pragma once
 
-// What each export has to look like: the files in tests/deploy/examples.
+// Loads the expected output of each export target from tests/deploy/examples.
 
 #include <QDirIterator>
 #include <QFile>
@@ -14,7 +14,7 @@ namespace halab::test::examples {
 
 using Texts = std::map<std::string, std::string>;
 
-/// By their paths in that folder: "conf/prometheus.yml", "kubernetes/alertmanager.yaml".
+/// Returns all example files, keyed by relative path, such as "conf/prometheus.yml" or "kubernetes/alertmanager.yaml".
 inline const Texts& all()
 {
     static const Texts texts = [] {
@@ -34,7 +34,8 @@ inline const Texts& all()
     return texts;
 }
 
-/// The folder of a target ("compose", "kubernetes") with all of its files, those that several targets share too.
+/// Returns the expected files of an export target such as "compose" or "kubernetes", including files shared with other
+/// targets.
 inline Texts ofTarget(const std::string& target)
 {
     Texts out;
@@ -57,7 +58,7 @@ inline Texts ofTarget(const std::string& target)
         put("machine-2/etc/prometheus/");
     }
     if (target == "kubernetes") {
-        // The names of the lab are those of pods there.
+        // In Kubernetes, the lab's node names become the DNS names of pods.
         auto text = QString::fromStdString(out["conf/prometheus.yml"]);
         text.replace(QRegularExpression("(prometheus|alertmanager)-(\\d):"), "\\1-\\2.\\1:");
         out["conf/prometheus.yml"] = text.toStdString();

@@ -1,5 +1,7 @@
 #pragma once
 
+// A helper that runs test assertions in a forked process.
+
 #include <QTest>
 
 #include <cstdio>
@@ -11,7 +13,7 @@ namespace halab::test {
 
 /// Runs `checks` in a child process, and fails the current test if they fail or crash there. The parent sees none of
 /// their changes, so several cases can continue from one expensive set-up, such as a simulated lab at a late step.
-/// The test must not have started any thread. (branchOut() never forks in a test, because of QtTest's idle watchdog.)
+/// The test must not have started any thread. (runBranches() never forks in a test, because of QtTest's idle watchdog.)
 inline void verifyInFork(const std::function<void()>& checks)
 {
     if (QTest::currentTestFailed())

@@ -1,6 +1,6 @@
 #pragma once
 
-// A student's way to a class over the sockets of a host, also of a simulated one.
+// Connects a student's classroom client to the class server through the sockets of a real or simulated host.
 
 #include "classroom/line.h"
 #include "classroom/messages.h"
@@ -11,7 +11,7 @@
 
 namespace halab::test {
 
-/// Stays shorter than its host.
+/// Returns a transport that posts from `host` to `server`. It must not outlive `host`.
 inline classroom::Line lineOf(Host& host, const Endpoint& place)
 {
     const auto client = std::make_shared<http::Client>(host);

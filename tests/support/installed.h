@@ -1,6 +1,6 @@
 #pragma once
 
-// The programs of the machine that tests compare with or talk to.
+// Locates the external programs that tests use or compare against.
 
 #include <QDebug>
 #include <QDir>
@@ -10,29 +10,30 @@
 
 namespace halab::test {
 
-/// The releases that are compared with: those of Debian 12, or HALAB_LIKE, as which our nodes then answer. Its number
-/// says whether it is an Alertmanager's or a Prometheus'.
+/// Returns the Alertmanager release that tests compare against and our nodes emulate: HALAB_LIKE if it starts with
+/// "0.", otherwise Debian 12's 0.25.
 inline QString comparedAlertmanager()
 {
     const auto like = qEnvironmentVariable("HALAB_LIKE");
     return like.startsWith("0.") ? like : "0.25";
 }
+/// Returns the Prometheus release that tests compare against: HALAB_LIKE if it names one, otherwise Debian 12's 2.42.
 inline QString comparedPrometheus()
 {
     const auto like = qEnvironmentVariable("HALAB_LIKE");
     return like.isEmpty() || like.startsWith("0.") ? "2.42" : like;
 }
 
-/// Where later releases of the originals are unpacked, a folder a release of Debian: HALAB_ORIGINALS, or where test.sh
-/// puts them.
+/// Returns the directory in which later upstream releases are unpacked, with a subdirectory per Debian release. This is
+/// HALAB_ORIGINALS, or by default the cache directory that test.sh uses.
 inline QString unpackedOriginals()
 {
     const auto cache = qEnvironmentVariable("XDG_CACHE_HOME", QDir::homePath() + "/.cache");
     return qEnvironmentVariable("HALAB_ORIGINALS", cache + "/halab/originals");
 }
 
-/// A program of the machine, or "" where it is not installed; an original also where its version is not the one that
-/// ours is compared with.
+/// Returns the path of the executable `name`, or an empty string if it is not installed. Prometheus, Alertmanager and
+/// their tools count as installed only in the compared release.
 inline QString installed(const QString& name)
 {
     static const auto alertmanager = comparedAlertmanager(), prometheus = comparedPrometheus();
@@ -49,7 +50,7 @@ inline QString installed(const QString& name)
     auto path = isUnpacked ? QStandardPaths::findExecutable(name, {folder}) : QStandardPaths::findExecutable(name);
     if (const auto version = versions.value(name); !path.isEmpty() && !version.isEmpty()) {
         QProcess asked;
-        asked.setProcessChannelMode(QProcess::MergedChannels); // early ones answer on stderr
+        asked.setProcessChannelMode(QProcess::MergedChannels); // older releases print the version to stderr
         asked.start(path, {"--version"});
         asked.waitForFinished();
         if (const auto answer = asked.readAll(); !answer.contains(" version " + version)) {

@@ -1,6 +1,7 @@
 #pragma once
 
-// A store alone in the simulated world, with the flags of a lab, and a sender that writes to it by hand.
+// A test fixture that runs the lab's remote-write store alone in a simulated world, with a client to write and query
+// samples.
 
 #include "base/json.h"
 #include "cluster/nodes/store.h"
@@ -22,7 +23,7 @@ public:
             m_world->addHost({.name = name, .publishedPorts = {}, .mountedFiles = {}});
     }
 
-    /// One that runs is killed first.
+    /// Starts the store with command-line `arguments`. A store that is already running is killed first.
     Status start(const std::vector<std::string>& arguments)
     {
         if (std::exchange(m_node, nullptr))
@@ -36,15 +37,16 @@ public:
     }
 
     World& world() const { return *m_world; }
+    /// Returns the simulated time in Unix milliseconds.
     std::int64_t now() const { return unixMilliseconds(m_world->now()); }
     void pass(Duration time)
     {
         m_world->runUntil([] { return false; }, time);
     }
 
-    /// The status of the answer.
+    /// Posts an encoded WriteRequest and returns the HTTP status code.
     int write(const std::string& message) { return ask("POST", "/api/v1/write", wire::body(message)).status; }
-    /// The `result` of an instant query at a time in milliseconds.
+    /// Runs an instant query at `timeMs`, truncated to seconds, and returns its `result` field.
     json::Value query(const std::string& expression, std::int64_t time)
     {
         const auto target = "/api/v1/query?query=" + queryEscape(expression) + "&time=" + std::to_string(time / 1000);

@@ -1,6 +1,7 @@
 #pragma once
 
-// The folder of a cluster, loaded as a lab is and running in the simulated world, with what has happened there.
+// A test fixture that opens generated cluster files as a lab, runs it in the simulated world, and records its alert,
+// notification, target and silence events.
 
 #include "analysis/cluster/cluster.h"
 #include "base/json.h"
@@ -45,8 +46,9 @@ public:
     }
 
     halab::lab::Session& session() { return *m_session; }
-    /// lab.yaml, with the notes.
+    /// Returns the generated lab.yaml, including its notes, for failure messages.
     const char* said() const { return m_text.c_str(); }
+    /// Returns true if a note about how the cluster was converted contains `text`.
     bool notes(const std::string& words) const { return m_notes.find(words) != std::string::npos; }
 
     void pass(Duration span)
@@ -59,7 +61,8 @@ public:
             qFatal("%s cannot be stopped\n%s", node.c_str(), said());
     }
 
-    /// Events whose fields contain these words; the field "node" is where they happened.
+    /// Counts the recorded events of `kind` whose fields contain the given substrings. The field name "node" matches
+    /// the node of the event.
     int count(std::string_view kind, const std::vector<std::pair<std::string, std::string>>& fields = {}) const
     {
         return int(std::ranges::count_if(m_events, [&](const Event& event) {
@@ -82,7 +85,7 @@ public:
         m_session->world().runUntil([&] { return body.has_value(); }, std::chrono::seconds{10});
         return json::parse(body.value_or("")).value_or(json::Value());
     }
-    /// How many members an Alertmanager sees, itself among them.
+    /// Returns how many cluster members the Alertmanager `node` sees, including itself.
     int members(const std::string& node) { return int(ask(node, "/api/v2/status")["cluster"]["peers"].size()); }
 
 private:

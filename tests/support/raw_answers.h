@@ -1,7 +1,8 @@
 #pragma once
 
-// What servers of a few lines answer, and what Go's HTTP client makes of it: as Prometheus 2.42 reported it in the last
-// error of a target. The client's tests hold ours against these words, the oracle both programs against each other.
+// Unusual and malformed HTTP responses, with the result of Go's HTTP client as Prometheus 2.42 reported it in a
+// target's last error. Our HTTP client's tests check against these messages, and the oracle tests send the responses to
+// both programs.
 
 #include <string>
 #include <vector>
@@ -11,7 +12,7 @@ namespace halab::test {
 struct RawAnswer {
     const char* name;
     std::string bytes;
-    /// Empty for a target that is up; "broken: " stands for "net/http: HTTP/1.x transport connection broken: ".
+    /// Empty if the scrape succeeds. "broken: " abbreviates "net/http: HTTP/1.x transport connection broken: ".
     std::string outcome;
 };
 

@@ -1,8 +1,8 @@
 #pragma once
 
-// A test on real time: it needs something to happen within a time of the machine's own clock, such as a gossip probe,
-// a scrape or a group's wait. Its file ends with HALAB_REAL_TIME_TEST. test.sh runs these after all others, with
-// nothing computing beside them. So such a class should wait, and not compute.
+// HALAB_REAL_TIME_TEST registers a test that depends on wall-clock deadlines, such as a gossip probe, a scrape or a
+// group_wait. Use it at the end of the file instead of HALAB_TEST. test.sh runs these tests last, without CPU-heavy
+// tests alongside, so they should mostly wait rather than compute.
 
 #include "support/registry.h"
 

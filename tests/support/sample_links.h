@@ -1,6 +1,6 @@
 #pragma once
 
-// Links as the desktop makes them, for the tests of the engine, the window and the page.
+// Creates share links as the desktop app does, for tests of the engine, the GUI and the web page.
 
 #include "analysis/causes/subject.h"
 #include "deploy/sources/source.h"
@@ -16,6 +16,7 @@ namespace halab::test {
 
 inline std::string labsOfLinks() { return qEnvironmentVariable("HALAB_SOURCE_DIR").toStdString() + "/labs"; }
 
+/// Encodes `draft` as a share link. Aborts the test program on failure.
 inline links::MadeLink madeLink(links::Link draft)
 {
     auto made = finished(links::LinkMaker(std::move(draft), labsOfLinks()));
@@ -29,7 +30,7 @@ inline lab::RecordedLab courseLab(const std::string& name)
     return links::labIn(labsOfLinks() + "/" + name, "classroom").value();
 }
 
-/// The end of an exercise that the lab has solved, and the digest that the run had there.
+/// Solves the exercise `name` and returns a link draft for its final state, with the trace digest at that point.
 inline links::Link solvedDraft(const std::string& name)
 {
     lab::Pilot::Listener nobody;
@@ -51,7 +52,7 @@ inline deploy::Subject pairSubject()
     return deploy::subjectOf(deploy::readDeployment(files)).value();
 }
 
-/// What the drill finds in drilledPair().
+/// Returns a link draft for the first drill finding in flawedPairFiles().
 inline links::Link pairFindingDraft()
 {
     lab::drill::Drill drill(pairSubject().cluster,

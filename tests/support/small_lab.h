@@ -1,11 +1,14 @@
 #pragma once
 
+// A minimal two-step lab for tests.
+
 #include <QDir>
 #include <QFile>
 
 namespace halab::test {
 
-/// A teacher's lab in `folder`: stop the webhook for 40 points, and start it again for 60. `more` ends its lab.yaml.
+/// Writes a lab to `folder`: stop the webhook for 40 points, and start it again for 60. `extraYaml` is appended to its
+/// lab.yaml. Returns false on failure.
 inline bool writeSmallLab(const QString& folder, const QByteArray& more = {})
 {
     QFile file(folder + QStringLiteral("/lab.yaml"));

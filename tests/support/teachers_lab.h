@@ -1,6 +1,6 @@
 #pragma once
 
-// A lab as a teacher writes it: two questions of 40 and 60 points. It calls itself like one of ours.
+// A teacher-written lab for tests, with two questions worth 40 and 60 points. It has the same ID as a built-in lab.
 
 #include <QDir>
 #include <QFile>
@@ -30,7 +30,7 @@ inline QByteArray teachersLab()
            "finish: {text: That was all.}\ngrading: {pass: 70}\n";
 }
 
-/// `more` ends the configuration of its Alertmanager.
+/// Writes the lab and its files to `folder`. Returns false on failure.
 inline bool writeTeachersLab(const QString& folder, const QByteArray& lab = teachersLab(), const QByteArray& more = {})
 {
     const auto write = [&](const char* name, const QByteArray& text) {

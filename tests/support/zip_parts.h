@@ -1,6 +1,6 @@
 #pragma once
 
-// Reads an archive of base/zip.h by its central directory, as unpacking programs do.
+// Reads an archive written by base/zip.h through its central directory, as unzip tools do.
 
 #include "base/compression.h"
 
@@ -19,7 +19,7 @@ inline std::uint32_t numberAt(std::string_view bytes, std::size_t at, std::size_
     return value;
 }
 
-/// Names and contents; a part whose checksum or length is wrong is missing.
+/// Returns the contents of the entries, keyed by name. Omits a compressed entry whose checksum or length is wrong.
 inline std::map<std::string, std::string> partsOf(std::string_view zip)
 {
     constexpr std::size_t endBytes = 22, centralBytes = 46, localBytes = 30, bytesMax = 64 * 1024 * 1024;
@@ -35,7 +35,7 @@ inline std::map<std::string, std::string> partsOf(std::string_view zip)
         const auto packed = zip.substr(local + localBytes + numberAt(zip, local + 26, 2), packedBytes);
         if (numberAt(zip, at + 10, 2) == 0) {
             parts[name] = std::string(packed);
-        } else { // the gzip format holds the same bytes, and checks them
+        } else { // wrap the deflate data as gzip, which verifies the CRC and size
             const std::string head("\x1f\x8b\x08\0\0\0\0\0\0\x03", 10);
             const auto sums = std::string(zip.substr(at + 16, 4)) + std::string(zip.substr(at + 24, 4));
             if (const auto text = gunzip(head + std::string(packed) + sums, bytesMax))

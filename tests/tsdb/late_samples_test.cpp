@@ -1,4 +1,4 @@
-// Samples that come out of order, within a window.
+// Tests how the head handles samples within and outside the out-of-order window.
 
 #include "support/registry.h"
 #include "tsdb/heads.h"
@@ -17,7 +17,7 @@ private Q_SLOTS:
     void takesThemWithinTheWindow_data()
     {
         QTest::addColumn<qint64>("window");
-        QTest::addColumn<qint64>("t"); ///< the newest sample is at 100 minutes, that of the series at 90
+        QTest::addColumn<qint64>("t"); ///< The head's newest sample is at 100 minutes, and this series' newest at 90.
         QTest::addColumn<int>("outcome");
         QTest::newRow("no window") << qint64{0} << 80 * minute << int(AppendOutcome::OutOfOrder);
         QTest::newRow("no window, older than half a block")
@@ -49,12 +49,12 @@ private Q_SLOTS:
         for (const int t : {20, 5, 40, 20})
             put(head, {{"__name__", "a"}}, t, -t);
         put(head, {{"__name__", "a"}}, 60, 60);
-        QCOMPARE(text(before), QString("a[10:10 30:30 50:50]")); // who has read them keeps what was read
+        QCOMPARE(text(before), QString("a[10:10 30:30 50:50]")); // an existing selection is unaffected
         QCOMPARE(text(head.select({}, 0, 100)), QString("a[5:-5 10:10 20:-20 30:30 40:-40 50:50 60:60]"));
         QCOMPARE(head.stats().lateSamplesAppended, std::size_t(3));
     }
 
-    /// Samples of hours in any order, against a map.
+    /// Appends hours of samples in random order and compares the result with a std::map.
     void agreesWithAMap()
     {
         constexpr int seeds = 20, samples = 3000;
@@ -64,7 +64,7 @@ private Q_SLOTS:
             head.setOutOfOrderWindow(8 * hour);
             std::map<qint64, double> known;
             for (int i = 0; i < samples; ++i) {
-                // Mostly near the newest, so that chunks are cut as in life.
+                // Most samples follow the newest one, so that chunks are cut as in production.
                 const qint64 newest = known.empty() ? 0 : known.rbegin()->first;
                 const qint64 t = random.bounded(3) ? newest + random.bounded(60'000)
                                                    : random.bounded(static_cast<quint32>(newest + 1));

@@ -1,4 +1,4 @@
-// Who reads a log while it is written gets each record, once and in order, however far behind it is.
+// Tests that a reader tailing the write-ahead log gets each record once and in order, however far it lags behind.
 
 #include "host/world.h"
 #include "support/registry.h"
@@ -14,6 +14,7 @@ using namespace halab::tsdb::wal;
 
 namespace {
 
+/// An open write-ahead log with small segments, on a simulated disk.
 struct Log {
     Log()
     {
@@ -24,7 +25,7 @@ struct Log {
         QVERIFY(log.open(replay));
     }
 
-    /// One commit of so many samples, numbered through.
+    /// Writes one commit of `sampleCount` samples with consecutive timestamps.
     void write(std::size_t samples)
     {
         std::vector<LoggedSample> commit(samples);
@@ -34,7 +35,7 @@ struct Log {
         records.samples = commit;
         QVERIFY(log.log(records));
     }
-    /// Reads at most so many records, and looks that no sample is missing.
+    /// Reads up to `recordsMax` records, verifies that their timestamps continue from `lastTimestamp`, and advances it.
     void read(LogTail& tail, std::int64_t& seen, int most)
     {
         std::string_view record;
@@ -61,7 +62,7 @@ private Q_SLOTS:
     void everyRecordComesOnce()
     {
         Log log;
-        log.write(5); // from before
+        log.write(5); // written before the readers start
         LogTail near(log.host.disk(), "wal", log.log.end()), far = near;
         std::int64_t seenNear = log.written, seenFar = log.written;
         std::mt19937 random(1);
@@ -79,7 +80,7 @@ private Q_SLOTS:
         QCOMPARE(near.lostSegments() + far.lostSegments(), std::uint64_t{0});
     }
 
-    /// Who is slower than the log's memory goes on with what there is.
+    /// A reader whose segments were deleted continues with the remaining ones and counts the loss.
     void whatTheLogHasForgottenIsLost()
     {
         Log log;

@@ -1,4 +1,5 @@
-// The address, Back, Forward and reload in a real browser. tests/app/navigation_test.cpp has the cases without one.
+// Tests the URL, Back, Forward and reload in a real browser. tests/app/navigation_test.cpp has the cases that need no
+// browser.
 
 #include "support/real_time.h"
 #include "web/built_page.h"
@@ -32,7 +33,8 @@ private Q_SLOTS:
         QVERIFY2(title.endsWith(" — HA Lab"), qPrintable(title));
         const int entries = page.evaluate("history.length").toInt();
         page.play({"One more", "Answer", "Next step", "alertmanager-1", "Make this pane wider", "Configuration"});
-        QCOMPARE(page.evaluate("history.length").toInt(), entries + 1); // the start page, and no step
+        // one entry for the start page, and none for steps
+        QCOMPARE(page.evaluate("history.length").toInt(), entries + 1);
         QVERIFY(page.sees("config.yml of alertmanager-1"));
         const auto editor = page.find("config.yml of alertmanager-1");
         page.clickAt(editor["x"].toDouble(), editor["y"].toDouble());
@@ -63,7 +65,7 @@ private Q_SLOTS:
         QVERIFY(isAt(page, "/below/a/path/?page=clusters&speed=5") && page.sees("Build a cluster"));
     }
 
-    /// In a browser that also refuses further entries of the history.
+    /// Also checks that navigation works if the browser rejects history.pushState().
     void mistakesAreNamedAndTheRestCounts()
     {
         OpenPage page(m_server->address() + "?language=de-DE&theme=Dark&speed=100&lab=nope&class=junk&fbclid=1");

@@ -1,6 +1,6 @@
 #pragma once
 
-// What web/build.sh has made: in build/web, or in the folder HALAB_WEB.
+// Locates the output of web/build.sh, which is in build/web or in the directory HALAB_WEB.
 
 #include <QDateTime>
 #include <QDirIterator>
@@ -9,6 +9,7 @@
 
 namespace halab::test {
 
+/// Returns the absolute path of `file` in the web build, or an empty string if it does not exist.
 inline QString builtForBrowsers(const QString& file)
 {
     const auto folder = qEnvironmentVariable("HALAB_WEB", qEnvironmentVariable("HALAB_SOURCE_DIR") + "/build/web");
@@ -16,7 +17,8 @@ inline QString builtForBrowsers(const QString& file)
     return found.exists() ? found.absoluteFilePath() : QString();
 }
 
-/// Why the page cannot be tested, or null. A page of earlier sources would pass, and prove nothing about today's.
+/// Returns why the web build cannot be tested, or nullptr if it can. A build older than the sources is rejected, unless
+/// HALAB_WEB is set, because passing would prove nothing about the current code.
 inline const char* whatThePageLacks()
 {
     const auto page = builtForBrowsers("page/index.html");

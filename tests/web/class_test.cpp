@@ -1,7 +1,7 @@
-// A class whose students have nothing but a browser: they open the teacher's address, type a name, and are there.
+// Tests a class whose students use only a browser: they open the teacher's URL, enter a name and join.
 //
-// HALAB_STUDENTS=5 opens that many browsers, and processes play the others of thirty students. Without it there are one
-// browser and four others.
+// HALAB_STUDENTS=N opens N browsers and simulates the rest of thirty students with processes. The default is one
+// browser and four simulated students.
 
 #include "classroom/classroom.h"
 #include "classroom/kept_class.h"
@@ -54,13 +54,13 @@ private Q_SLOTS:
             QVERIFY2(isAtWork, browser.log().constData());
         }
 
-        // The page is loaded anew: the same seat, without a question.
+        // After a reload, the student gets the same seat without being asked.
         browsers.front()->evaluate("window.halab = undefined; location.reload()");
         QVERIFY(browsers.front()->becomes("window.halab && halab.places().includes('Seat 1, A')", patience));
         QVERIFY(eventually([&] { return studentsAtWork(room) == count; }, patience));
         QCOMPARE(room.roster().seats().size(), std::size_t(count));
 
-        // The others come, and all tell of their points at once.
+        // The simulated students join, and then all report their points at once.
         const auto others = startOthers(room, wanted > 0 ? 30 - count : 4);
         const auto all = std::size_t(count) + others.size();
         QVERIFY(eventually([&] { return studentsHere(room, 0) == all; }, patience));
@@ -71,7 +71,7 @@ private Q_SLOTS:
         QVERIFY(eventually([&] { return studentsHere(room, 77) == others.size(); }, patience));
         const auto took = since.elapsed();
 
-        // The teacher's program ends, and is there again.
+        // Restart the teacher's server.
         const auto kept = classroom::keptClassFrom(classroom::keptClassOf(room.roster(), room.now()));
         const auto address = room.address();
         opened.reset();
@@ -117,7 +117,7 @@ private Q_SLOTS:
         first.play({"Who is paged? Our team"});
         QVERIFY(reaches(1, 1, 40));
         {
-            // The second tab has the first one's address, with its exercise.
+            // The second tab opens the first tab's URL, including its exercise.
             OpenPage second(first, first.evaluate("location.href").toString());
             QVERIFY(second.hasStarted(390, 844));
             second.play({"Back to the class"});
@@ -165,6 +165,7 @@ private:
         return all;
     }
 
+    /// Counts the connected students who have `points`, or all of them if `points` is 0.
     static std::size_t studentsHere(const classroom::Classroom& room, int points)
     {
         return std::size_t(std::ranges::count_if(room.roster().seats(), [&](const auto& entry) {
@@ -172,13 +173,13 @@ private:
         }));
     }
 
-    static constexpr int patience = 120'000; ///< a busy machine takes its time
+    static constexpr int patience = 120'000; ///< Generous, because the machine may be busy.
 
-    /// The dialog asks for a name alone.
+    /// Enters the one-character `name` in the join dialog, which has no other field.
     static void join(Browser& browser, const QString& name)
     {
         QVERIFY(browser.becomes("window.halab && halab.places().includes('Join a class')", patience));
-        browser.press(name, name.front().unicode()); // without a click: the field has the keyboard
+        browser.press(name, name.front().unicode()); // the field already has the focus
         browser.press("Enter", 13);
     }
 

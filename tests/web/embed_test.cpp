@@ -1,4 +1,5 @@
-// HA Lab in a frame of a blog, in Chromium: whose the keyboard, the wheel, the history and the storage are.
+// Tests HA Lab in an iframe of a blog in Chromium: it must not take over the host page's keyboard, scroll wheel,
+// history or storage.
 
 #include "support/real_time.h"
 #include "web/built_page.h"
@@ -73,7 +74,8 @@ private:
             {{"type", "mouseWheel"}, {"x", 100}, {"y", 200}, {"deltaX", 0}, {"deltaY", 120}});
     }
 
-    /// From the field before the frame to the one after it, and back.
+    /// Verifies that Tab moves from the field before the frame through the app to the field after it, and Shift+Tab
+    /// back.
     void tabGoesThrough()
     {
         constexpr int stopsMax = 100, shift = 8;
@@ -91,7 +93,8 @@ private:
         }
     }
 
-    /// The program's timers are like these, which are set after the frame has heard that it is out of view.
+    /// Verifies that a timer set in the frame, as the app sets its own, does not fire while the frame is scrolled out
+    /// of view.
     void itRestsOutOfView()
     {
         m_blog->evaluate("new Promise(done => { scrollTo(0, 3000); new frames[0].IntersectionObserver((changes) => "

@@ -1,6 +1,7 @@
 #pragma once
 
-// A page of a test's own with HA Lab in a frame at its upper left corner, where OpenPage finds and clicks as usual.
+// A browser tab with a test page that embeds HA Lab in an iframe. The frame is at the top left, so the coordinates that
+// WebAppTab finds and clicks remain valid.
 
 #include "web/open_page.h"
 
@@ -10,6 +11,7 @@ class FramedPage : public OpenPage {
 public:
     using OpenPage::OpenPage;
 
+    /// Returns the host page, with the markup `before` and `after` around the iframe.
     static QByteArray html(const QByteArray& before, const QByteArray& after)
     {
         return "<!doctype html><body style='margin: 0; padding-top: 600px; height: 5000px'>" + before +
@@ -18,7 +20,7 @@ public:
             after;
     }
 
-    /// Until the program shows itself in the frame.
+    /// Loads `address` in the frame and waits for the app to appear. Returns false on timeout.
     bool show(const QString& address)
     {
         if (!isReady() || !becomes("document.readyState === 'complete' && frames.length"))

@@ -1,5 +1,4 @@
-// Every lab, played in WebAssembly and on the desktop: the same verdicts, points and lab time, to the tenth of a
-// second.
+// Tests that every lab gives the same verdicts, points and lab time (to 0.1 s) in WebAssembly as on the desktop.
 
 #include "oracle/processes.h"
 #include "support/registry.h"

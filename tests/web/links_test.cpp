@@ -1,5 +1,5 @@
-// Links that the desktop has made give the same trace in Chromium and in Firefox: the page shows the digest of its own
-// run, and that is the desktop's.
+// Tests that share links created on the desktop reproduce the same trace in Chromium and Firefox. The page shows the
+// digest of its own run, which must equal the desktop's.
 
 #include "analysis/cluster/cluster.h"
 #include "share/link_text.h"
@@ -16,7 +16,8 @@ namespace halab::test {
 class WebLinksTest : public QObject {
     Q_OBJECT
 
-    /// In the page or around it: opens each link as one does in the address bar, and returns what the page says then.
+    /// Returns a JavaScript function that opens each link through the URL fragment and collects the digest texts that
+    /// the page shows. It can run in the page or in its parent frame.
     static QString visit()
     {
         return QStringLiteral(
@@ -62,7 +63,7 @@ private Q_SLOTS:
         auto cluster = links::clusterDraft("cluster", deploy::buildCluster({}).files, 5);
         m_links = {madeLink(links::stepDraft(courseLab("silence-sync"), 42, "expire")), madeLink(cluster),
             madeLink(solvedDraft("one-label-too-many"))};
-        cluster.kind = links::Kind::Moment; // with all that is left to chance
+        cluster.kind = links::Kind::Moment; // exercises random jitter, loss and duplication
         cluster.until = Place::endOf(90s);
         cluster.journal.entries = {{Place::endOf(5s),
                                        Perform{{.fault = "link",
@@ -93,7 +94,7 @@ private Q_SLOTS:
         QVERIFY(page.sees("The link is incomplete"));
     }
 
-    /// A page around HA Lab tells the test what it has read. HA Lab speaks German there.
+    /// A wrapper page collects the digests and posts them to the test. HA Lab runs in German here.
     void firefoxHasTheSameTraces()
     {
         const auto firefox = installed("firefox-esr").isEmpty() ? installed("firefox") : installed("firefox-esr");
@@ -110,7 +111,7 @@ private Q_SLOTS:
                 ").then((all) => fetch('http://" + local(listener.serverPort()) +
                 "/', {method: 'POST', mode: 'no-cors', body: JSON.stringify(all) + '\\n'}));</script>")
                 .toUtf8());
-        // Whatever Firefox wants from its makers goes to a proxy that is not there.
+        // Send Firefox's background requests to a proxy that does not exist.
         writeFile(profile.filePath("user.js"),
             "user_pref('network.proxy.type', 1);\nuser_pref('network.proxy.socks', '127.0.0.1');\n"
             "user_pref('network.proxy.socks_remote_dns', true);\nuser_pref('network.proxy.failover_direct', false);\n"

@@ -1,6 +1,7 @@
 #pragma once
 
-// The page in a tab of Chromium, used as a student does: by the names of what she sees (web/places.cpp).
+// Drives the HA Lab web app in a Chromium tab as a student would. Widgets are located by their accessible names,
+// through the page's halab.places().
 
 #include "oracle/browser.h"
 
@@ -14,11 +15,11 @@ namespace halab::test {
 
 class OpenPage : public Browser {
 public:
-    static constexpr int patience = 120'000; ///< a busy machine takes its time
+    static constexpr int patience = 120'000; ///< Generous, because the machine may be busy.
 
     using Browser::Browser;
 
-    /// Gives the tab its size, and waits for the program's first picture.
+    /// Sets the window size and waits for the app's first frame. Returns false on failure.
     bool hasStarted(int width = 1440, int height = 900)
     {
         if (!isReady())
@@ -26,7 +27,7 @@ public:
         setWindow(width, height, false);
         return becomes("window.halab && document.getElementById('loading')?.hidden", patience);
     }
-    /// As F5; whether the program is there again.
+    /// Reloads the page, like F5. Returns true once the app has started again.
     bool reload()
     {
         evaluate("window.isOldPage = true");
@@ -34,10 +35,11 @@ public:
         return becomes("!window.isOldPage && window.halab && document.getElementById('loading')?.hidden", patience);
     }
 
-    /// What can be seen and begins with `name`; empty if there is nothing.
+    /// Returns the first visible, enabled widget whose name starts with `name`, or an empty object. A non-empty `roles`
+    /// restricts its QAccessible role.
     QJsonObject find(const QString& name, const QList<int>& roles = {})
     {
-        // Two frames later: the page has drawn, and has moved what it is moving.
+        // Wait two frames, so that the page has drawn and applied pending layout changes.
         const auto text = evaluate("new Promise(done => requestAnimationFrame(() => requestAnimationFrame(done)))"
                                    ".then(() => window.halab ? halab.places() : '[]')")
                               .toString();
@@ -53,7 +55,7 @@ public:
         return eventually([&] { return !find(name).isEmpty(); }, patience);
     }
 
-    /// Clicks one after the other, each as soon as it is there and stands still.
+    /// Clicks the named widgets in order, each as soon as it is visible and has stopped moving.
     void play(const QStringList& names)
     {
         for (const auto& name : names) {
@@ -68,6 +70,7 @@ public:
         }
     }
 
+    /// Saves <name>.png in the directory HALAB_SCREENSHOTS, if that is set.
     void keepPicture(const QString& name)
     {
         const auto folder = qEnvironmentVariable("HALAB_SCREENSHOTS");

@@ -1,4 +1,4 @@
-// A lab that is dropped on the page becomes one's own, and is there with its points after a reload.
+// Tests that a lab dropped on the page is added to the user's own labs, and persists with its score after a reload.
 
 #include "support/real_time.h"
 #include "web/built_page.h"

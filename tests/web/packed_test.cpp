@@ -1,4 +1,5 @@
-// The page starts, whatever the web server has done with its files, or it says why not. This needs no built page.
+// Tests that the page's loader either starts the app or explains the failure, however a web server compresses, rewrites
+// or loses its files. Needs no web build.
 
 #include "scripts/shell.h"
 #include "support/registry.h"

@@ -1,6 +1,7 @@
 #pragma once
 
-// A web server as simple as they come: the files of one folder, on the loopback.
+// A minimal HTTP server that serves the files of one directory on the loopback interface. Only the last segment of a
+// request path is used.
 
 #include <QFile>
 #include <QTcpServer>

@@ -1,4 +1,5 @@
-// The page in a real browser, from a server that only sends files: exercises 1 and 2 by mouse, to 100 points each.
+// Tests the web app in a real browser, served as static files. This includes completing exercises 1 and 2 by mouse with
+// 100 points each.
 
 #include "support/real_time.h"
 #include "web/built_page.h"
@@ -23,10 +24,11 @@ private Q_SLOTS:
     }
     void cleanup() { m_page.reset(); }
 
-    /// Each file comes once, and all of them are less than students wait for.
+    /// The total download must stay below 15 MB, to keep the students' wait short.
     void theProgramComesAndShowsItself()
     {
-        // Our server is silent while the test looks for the browser's tab. The clock must not count those 2 s.
+        // Our server cannot respond while the test attaches to the browser tab. Navigate afterwards, so that those 2 s
+        // are not measured.
         m_page = std::make_unique<OpenPage>("about:blank");
         QVERIFY2(m_page->isReady(), m_page->log().constData());
         m_page->call("Page.navigate", {{"url", m_server->address()}});
@@ -39,7 +41,7 @@ private Q_SLOTS:
         m_page->keepPicture("web_home");
     }
 
-    /// Also when nothing in the page has the browser's focus, as after a menu was closed.
+    /// This must also work when no element has the focus, as after closing a menu.
     void enterStartsTheFirstExercise()
     {
         open("");
@@ -65,7 +67,7 @@ private Q_SLOTS:
         QVERIFY(m_page->becomes(file + "?.selectionStart > 0"));
         const auto text = m_page->evaluate(file + ".value").toString();
         const int cursor = m_page->evaluate(file + ".selectionStart").toInt();
-        m_page->evaluate("document.activeElement.blur()"); // as a click beside the dialog does
+        m_page->evaluate("document.activeElement.blur()"); // like a click outside the dialog
         m_page->press("q", 'Q');
         m_page->press("End", 35);
         QVERIFY(m_page->becomes(file + ".selectionStart > " + QString::number(cursor)));
@@ -86,7 +88,7 @@ private Q_SLOTS:
         QVERIFY(m_page->sees("Open an exercise, a cluster or a recording first"));
     }
 
-    /// The page's one thread drills, and still takes a click.
+    /// The drill runs on the page's only thread, which must still handle clicks.
     void aDrillRunsUntilItIsCancelled()
     {
         open("");
@@ -115,7 +117,7 @@ private Q_SLOTS:
     {
         open("?lab=lose-one-prometheus");
         QVERIFY(m_page->sees("STEP 1"));
-        m_page->play({"One more", "Answer", "Next step"}); // one notification; when it comes is a guess
+        m_page->play({"One more", "Answer", "Next step"}); // predicts one notification; its time is a guess
         m_page->play({"prometheus-2", "Stop prometheus-2", "Continue", "Next step"});
         m_page->play({"alertmanager-2", "Decisions", "How did the entry get into its notification log? The sender",
             "Next step"});

@@ -1,4 +1,5 @@
-// The page on a phone, by touch: the first pause of exercise 1, a dialog upright and turned, and the browser's zoom.
+// Tests the web app on an emulated phone with touch input: the first pause of exercise 1, a dialog in portrait and
+// landscape, and browser zoom.
 
 #include "support/real_time.h"
 #include "web/built_page.h"
@@ -21,7 +22,7 @@ class WebPhoneTest : public QObject {
         m_page->call("Input.dispatchTouchEvent", {{"type", "touchEnd"}, {"touchPoints", QJsonArray()}});
     }
 
-    /// Each as soon as it is there and stands still.
+    /// Taps the named widgets in order, each as soon as it is visible and has stopped moving.
     void tap(const QStringList& names)
     {
         for (const auto& name : names) {
@@ -39,7 +40,7 @@ class WebPhoneTest : public QObject {
         }
     }
 
-    /// `frame` is that of the dialog.
+    /// Waits until the JavaScript `condition` holds. It can use `frame` for the dialog's window element.
     bool dialogBecomes(const QString& condition)
     {
         return m_page->becomes("((frame) => Boolean(frame && (" + condition +
@@ -57,7 +58,8 @@ private Q_SLOTS:
         m_page = std::make_unique<OpenPage>(m_server->address() + "?lab=silence-sync");
         QVERIFY2(m_page->hasStarted(narrow, high), m_page->log().constData());
         m_page->call("Emulation.setTouchEmulationEnabled", {{"enabled", true}});
-        // The program hears of a finger when it is lifted: on a busy machine a tap would be long enough for a menu.
+        // Defer pointerdown until the finger is lifted. Otherwise a tap on a busy machine could last long enough to
+        // open a context menu.
         m_page->evaluate("let down; addEventListener('pointerdown', (event) => { if (!event.isTrusted) return;"
                          "  down = [event.composedPath()[0], new PointerEvent('pointerdown', event)]; "
                          "event.stopImmediatePropagation();"
@@ -75,7 +77,8 @@ private Q_SLOTS:
         QVERIFY(m_page->sees("Picture of the cluster"));
     }
 
-    /// A browser zooms unless the page prevents it. Ctrl+1 is a key that the program takes.
+    /// The browser zooms unless the page prevents the default action. Ctrl+1 is the control case, which the app does
+    /// handle.
     void zoomKeysAreTheBrowsers()
     {
         tap({"Picture"});

@@ -1,5 +1,5 @@
-// The page as a screen reader has it: everything is found in Chromium's accessibility tree, and used by the default
-// action of a node or by keys. No place on the screen is known here.
+// Tests the web app as a screen reader uses it. Controls are found in Chromium's accessibility tree and operated by
+// their default action or by keyboard, without screen coordinates.
 
 #include "support/real_time.h"
 #include "web/built_page.h"
@@ -33,7 +33,7 @@ private Q_SLOTS:
         press("button", "1, One silence for all Alertmanagers");
         QVERIFY(hears("Step 1 of 4: Create a silence on alertmanager-2"));
         QVERIFY(finds("heading", "Create a silence on alertmanager-2"));
-        QVERIFY(find("radio", "").isEmpty()); // of step 2
+        QVERIFY(find("radio", "").isEmpty()); // the choices of step 2 are not exposed yet
         press("button", "alertmanager-2");
         press("tab", "Silences");
         press("button", "New silence");
@@ -74,7 +74,8 @@ private Q_SLOTS:
         open("?language=de");
         QVERIFY(finds("button", "Starten"));
         QCOMPARE(m_page->evaluate("document.documentElement.lang").toString(), "de");
-        // Qt's own bridge would write markup. Its button cannot be reached, and does nothing if it is pressed anyway.
+        // Qt's own accessibility bridge would insert names as markup. Its enable button is unreachable, and must do
+        // nothing if clicked anyway.
         m_page->evaluate("window.qt = document.getElementById('qt-shadow-container').shadowRoot;"
                          "qt.querySelector('.qt-window-a11y-container button').click()");
         m_page->drop({folder.filePath("alertmanager.yml")}, 600, 400);
@@ -104,7 +105,7 @@ private:
     }
     static QString nameOf(const QJsonValue& node) { return node["name"]["value"].toString(); }
 
-    /// The tree; what stands in its live regions is heard.
+    /// Returns all nodes of the accessibility tree, and adds the text of live regions to m_announcements.
     QJsonArray nodes()
     {
         auto all = m_page->call("Accessibility.getFullAXTree", {})["nodes"].toArray();
@@ -118,7 +119,8 @@ private:
         return all;
     }
 
-    /// The first one that can be used and whose name begins so.
+    /// Returns the first enabled node with `role` and, if given, `state` whose name starts with `name`, or an empty
+    /// object.
     QJsonObject find(const QString& role, const QString& name, const QString& state = {})
     {
         for (const QJsonValue node : nodes())
@@ -138,7 +140,8 @@ private:
             [&] { return !nodes().isEmpty() && std::ranges::any_of(m_heard, isSaid); }, OpenPage::patience);
     }
 
-    /// The protocol has no default action. In Chromium that is a click on the node's element, without a pointer.
+    /// Triggers a node's default action. The DevTools protocol has no command for this, so it calls click() on the
+    /// element, as Chromium does.
     void press(const QString& role, const QString& name)
     {
         QJsonObject node;

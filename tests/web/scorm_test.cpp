@@ -1,4 +1,4 @@
-// What `halab pack` writes, in Chromium. The library scorm-again stands in for a learning platform.
+// Tests the output of `halab pack` in Chromium. The scorm-again library simulates the learning management system.
 
 #include "support/real_time.h"
 #include "support/small_lab.h"
@@ -19,7 +19,8 @@ private Q_SLOTS:
         QVERIFY(writeSmallLab(m_folder.filePath("own-one")));
     }
 
-    /// Modes, refusals and what is never lowered need no page.
+    /// Covers lesson modes, rejected calls and results that must never be lowered. Runs in Node.js and needs no web
+    /// build.
     void visitsKeepTheRules()
     {
         if (installed("node").isEmpty())
@@ -52,7 +53,7 @@ private Q_SLOTS:
         QVERIFY(pack({"--scorm", "--output=" + zip}));
         QCOMPARE(run("unzip", {zip, "-d", site}).code, 0);
         QVERIFY(QFile::link(library(), site + "/scorm12.js"));
-        // A visit ends as the frame is given another page. The next one begins with what was committed.
+        // A session ends when the frame navigates away. The next one starts from the committed data.
         writeFile(site + "/platform.html",
             FramedPage::html("<script src=scorm12.js></script>",
                 "<script>const kept = {}, finished = []; function admit(learner) {"
@@ -108,6 +109,7 @@ private:
         return installedBrowser().isEmpty() ? "chromium is not installed" : whatThePageLacks();
     }
 
+    /// Runs `halab pack` on the test's lab with `arguments`. Returns true on success.
     bool pack(const QStringList& arguments) const
     {
         const auto ran = run(qEnvironmentVariable("HALAB_BIN_DIR") + "/halab",

@@ -1,4 +1,4 @@
-// What the page keeps in a real browser: with two tabs, without storage, over an update, and without its server.
+// Tests persistence in a real browser: with two tabs, with storage blocked, across an update, and offline.
 
 #include "base/zip.h"
 #include "support/real_time.h"
@@ -19,7 +19,7 @@ class WebStorageTest : public QObject {
         return file.open(QIODevice::ReadOnly) ? file.readAll() : QByteArray();
     }
 
-    /// Runs `script` before the page's own ones.
+    /// Opens `url` with `script` injected before the page's own scripts. Returns true once the app has started.
     static bool startsAfter(OpenPage& tab, const QString& script, const QString& url)
     {
         tab.call("Page.addScriptToEvaluateOnNewDocument", {{"source", script}});
@@ -36,7 +36,7 @@ class WebStorageTest : public QObject {
         return eventually([&] { return !contentOf(m_downloads.filePath(name)).isEmpty(); });
     }
 
-    /// Builds a cluster and saves it, from the page of clusters and back.
+    /// Starting on the clusters page, builds and saves a cluster, and then navigates back.
     static void saveCluster(OpenPage& tab)
     {
         tab.play({"Start"});
@@ -49,7 +49,8 @@ class WebStorageTest : public QObject {
         QVERIFY(tab.sees("Recent clusters"));
     }
 
-    /// The names of the saved clusters in the database, once the tab has written all that it wanted to.
+    /// Flushes the tab's pending writes and returns the names of the clusters in IndexedDB, sorted and separated by
+    /// spaces.
     static QString storedClusters(OpenPage& tab)
     {
         return tab
@@ -78,7 +79,7 @@ private Q_SLOTS:
         const auto url = server.address() + "?page=clusters";
         OpenPage first("about:blank");
         downloadHere(first);
-        QVERIFY(startsAfter(first, // a file as the first release has stored it
+        QVERIFY(startsAfter(first, // seeds a file in the first release's storage format
             "navigator.storage.persist = async () => window.hasAsked = true;"
             "indexedDB.open('/home/web_user', 21).onupgradeneeded = ({target}) => {"
             " const files = target.result.createObjectStore('FILE_DATA'); files.createIndex('timestamp', 'timestamp');"
@@ -100,7 +101,7 @@ private Q_SLOTS:
         QCOMPARE(storedClusters(second), "cluster cluster-2");
         QCOMPARE(storedClusters(first), "cluster cluster-2");
 
-        QVERIFY(isDownloaded("cluster-2.zip")); // which the page opens again
+        QVERIFY(isDownloaded("cluster-2.zip")); // the page must be able to reopen it
         first.drop({m_downloads.filePath("cluster-2.zip")}, 600, 400);
         QVERIFY(first.sees("Add a node"));
         first.evaluate("history.back()");
@@ -141,7 +142,7 @@ private Q_SLOTS:
         writeFile(m_downloads.filePath("mine.zip"), QByteArray::fromStdString(zip));
         tab.drop({m_downloads.filePath("mine.zip")}, 600, 400);
         QVERIFY(tab.sees("from-the-zip"));
-        QVERIFY(tab.find("This browser").isEmpty()); // it is said once
+        QVERIFY(tab.find("This browser").isEmpty()); // the warning is shown only once
     }
 
     void aNewReleaseIsTakenWholeAndWorksOffline()

@@ -1,12 +1,12 @@
 #pragma once
 
-// The real Prometheus and ours with the same jobs, and the targets that both have.
+// Helpers that compare the targets discovered by a real Prometheus and by ours.
 
 #include "oracle/cluster_signs.h"
 
 namespace halab::test {
 
-/// All targets of a server, each on a line: `pool {discovered} → {labels}`, or `dropped {discovered}`.
+/// Returns one sorted line per target of a server: `pool {discovered} → {labels}` or `dropped {discovered}`.
 inline QStringList targetsAt(int port)
 {
     const auto text = [](const QJsonValue& labels) {
@@ -23,7 +23,7 @@ inline QStringList targetsAt(int port)
     return out;
 }
 
-/// Both servers with one configuration.
+/// Runs a real Prometheus and ours with the same scrape jobs.
 class DiscoveringPair {
 public:
     DiscoveringPair(const QString& release, const QByteArray& jobs)
@@ -50,14 +50,15 @@ public:
     bool isReady() { return m_real->isReady(m_realPort) && m_ours->isReady(m_ourPort); }
     QByteArray logs() { return m_real->log() + "\n--- ours\n" + m_ours->log(); }
 
-    /// Waits until a counter of each has reached this value.
+    /// Waits until the counter `series` reaches `value` on both servers. Returns false on timeout.
     bool bothCount(const QByteArray& series, int value) const
     {
         return eventually(
             [&] { return metricSum(m_realPort, series) >= value && metricSum(m_ourPort, series) >= value; });
     }
 
-    /// Waits until the real one has so many targets and ours agrees; then empty, or the difference.
+    /// Waits until the real server has `count` targets and ours has the same ones. Returns an empty array on success,
+    /// or the differences on timeout.
     QByteArray agreeOn(int count)
     {
         QStringList theirs, mine;

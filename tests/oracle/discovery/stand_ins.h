@@ -1,7 +1,7 @@
 #pragma once
 
-// What targets are discovered from, as small servers of the test: a list over HTTP, Docker's API, Kubernetes' API, a
-// name server. They answer as their documentation says.
+// Fake service discovery backends for tests: an HTTP target list, the Docker API, the Kubernetes API and a DNS server.
+// They respond as the documentation of each describes.
 
 #include "oracle/raw_server.h"
 #include "support/dns_answer.h"
@@ -24,7 +24,7 @@ inline QByteArray httpAnswer(const QByteArray& body, const QByteArray& status = 
         "Content-Length: " + QByteArray::number(body.size()) + "\r\n\r\n" + body;
 }
 
-/// Docker's, for containers and networks.
+/// Returns the Docker API's response to a ping, or to a request for the container or network list.
 inline QByteArray dockerAnswer(const RawRequest& request, const QByteArray& containers, const QByteArray& networks)
 {
     const QByteArray version = "Api-Version: 1.43\r\nOstype: linux\r\n";
@@ -35,7 +35,7 @@ inline QByteArray dockerAnswer(const RawRequest& request, const QByteArray& cont
     return httpAnswer(request.path().endsWith("/networks") ? networks : containers, "200 OK", version);
 }
 
-/// Lists objects, and streams what changes to who watches.
+/// Serves list and watch requests for the Kubernetes objects in a JSON file.
 class KubernetesApi {
 public:
     explicit KubernetesApi(const QString& file)
@@ -55,7 +55,7 @@ public:
 
     int port() const { return m_server.serverPort(); }
 
-    /// An object is there no more.
+    /// Deletes an object and notifies its watchers. `resource` is a plural name such as "services".
     void remove(const QString& plural, const QString& name)
     {
         auto list = m_objects[plural].toArray();
@@ -137,7 +137,7 @@ private:
     QList<Watch> m_watches;
 };
 
-/// A name server on the port that resolv.conf means.
+/// A DNS server that serves `records` on UDP port 53, the only port that resolv.conf supports.
 class NameServer {
 public:
     explicit NameServer(const QHostAddress& address)

@@ -1,7 +1,7 @@
 #pragma once
 
-// Expressions on the edges on which releases differ. (Apart from the test, whose slots are found by a program that does
-// not understand raw strings.)
+// PromQL expressions for edge cases in which Prometheus releases differ. They are kept out of the test file because moc
+// cannot parse raw strings.
 
 #include <cstdint>
 #include <random>
@@ -24,7 +24,7 @@ inline std::vector<std::string> knownEdges()
         "m{a=~\"(\"}", "", "m[5]", "m[5x]", "m == ignoring(a) m", "m == on() group_left m", "(\"a\")", "1 +"};
 }
 
-/// Expressions over the edges of windows, from a seed.
+/// Generates random expressions that probe the boundaries of range windows. Deterministic for a given seed.
 class EdgeExpressions {
 public:
     EdgeExpressions(unsigned seed, std::int64_t now)
@@ -53,6 +53,7 @@ public:
 private:
     std::size_t below(std::size_t n) { return m_random() % n; }
     std::string pick(const std::vector<std::string>& from) { return from[below(from.size())]; }
+    /// Wraps `inner` in a call that starts with a random one of `heads`.
     std::string pick(const std::vector<std::string>& heads, const std::string& inner)
     {
         const auto head = pick(heads);

@@ -1,9 +1,9 @@
-// The edges on which releases of Prometheus differ: samples exactly as old as a window or the lookback, one sample in a
-// window, counters near zero, values that rounding loses, names in quotes, durations as numbers. The same data and the
-// same questions to the real program and to ours, which must say the same: values, order, warnings and errors.
+// Tests PromQL edge cases in which releases differ: samples exactly at a window or lookback boundary, a single sample
+// in a window, counters near zero, rounding loss, quoted names, and durations as numbers. Given the same data and
+// queries, real Prometheus and ours must return the same values, order, warnings and errors.
 //
-// HALAB_LIKE=2.53 or 3.5 compares with that release; HALAB_CASES (276) and HALAB_SEED ask for more random ones, and for
-// others.
+// HALAB_LIKE=2.53 or 3.5 selects the release. HALAB_CASES (default 276) sets the number of random expressions and
+// HALAB_SEED their seed.
 
 #include "oracle/config_random.h"
 #include "oracle/processes.h"
@@ -31,9 +31,11 @@ class PromqlEdgesTest : public QObject {
     QTemporaryDir m_folder;
     int m_ourPort = 0, m_realPort = 0;
     std::unique_ptr<Program> m_ours, m_real;
-    const std::int64_t m_now = QDateTime::currentSecsSinceEpoch() / 60 * 60; ///< of the newest samples, in seconds
+    /// Timestamp of the newest samples, in Unix seconds.
+    const std::int64_t m_now = QDateTime::currentSecsSinceEpoch() / 60 * 60;
     std::vector<WrittenSeries> m_series;
 
+    /// Adds a series with one sample per minute, from the minute `firstMinute` up to m_now.
     void add(
         std::vector<std::pair<std::string, std::string>> labels, const std::function<double(int)>& value, int first = 0)
     {
@@ -64,7 +66,7 @@ class PromqlEdgesTest : public QObject {
         add({{"__name__", "c_total"}, {"i", "1"}}, [](int i) { return i * 7 % 40; });
     }
 
-    /// Differences, each told.
+    /// Runs `expression` as instant and range queries on both servers. Logs each mismatch and returns their count.
     int compare(const std::string& expression)
     {
         HttpConnection real(m_realPort), ours(m_ourPort);

@@ -1,7 +1,7 @@
 #pragma once
 
-// Pieces of configuration, pages and rules as people write them, each with the questions that it is there for. All of
-// them run in one Prometheus: a situation is a job of its own.
+// Realistic monitoring setups for situations_test.cpp: scrape settings, metrics and rules, with the queries that they
+// serve. All run in one Prometheus, each as its own job.
 
 #include <string>
 #include <vector>
@@ -9,10 +9,10 @@
 namespace halab::test {
 
 struct Situation {
-    std::string name; ///< of the job
-    std::string page; ///< what its target shows, in the text format
-    std::string job; ///< further lines of the job, indented by two
-    std::string rules; ///< of a group of its own, indented by two
+    std::string name; ///< Used as the name of the scrape job and the rule group.
+    std::string page; ///< What the target exposes, in the Prometheus text format.
+    std::string job; ///< Extra lines of the scrape job, indented by two spaces.
+    std::string rules; ///< The rules of this situation's group, indented by two spaces.
     std::vector<std::string> questions;
 };
 
